@@ -35,9 +35,9 @@ figure:
                     {"host":"worker-2","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"containerd","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":0,"hasQuorum":false},
+                  "etcd": {"members":1,"available":0,"needed":1,"hasQuorum":false},
                   "backends": [],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"fails","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -140,9 +140,9 @@ figure:
                     {"host":"worker-2","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"containerd","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":0,"hasQuorum":false},
+                  "etcd": {"members":1,"available":0,"needed":1,"hasQuorum":false},
                   "backends": [],
-                  "health": {"api":"Down","app":"Degraded"},
+                  "verdicts": {"api":"fails","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -160,42 +160,33 @@ figure:
               "speed": 1,
               "isGoalMet": true,
               "off": [],
-              "panels": {"0":{"atUs":53880000,"text":"**The kubelet on worker-2 restarted the container** by itself.","health":{"app":"OK"},"pods":{"1":{"isRunning":true}}}}
+              "panels": {"0":{"atUs":53880000,"text":"**The kubelet on worker-2 restarted the container** by itself.","verdicts":{"app":"works"},"pods":{"1":{"isRunning":true}}}}
             }
           }
         ],
         "requests": [
           {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"connection refused","panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":3875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":4875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":5875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":6875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":11875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0}
+          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
         ],
-        "durationMs": 12375,
+        "durationMs": 3375,
         "loop": [
           {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":3500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":4500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
+          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"crash","atUs":52630000}],
         "runs": [
           {
-            "endUs": 74880000,
+            "endUs": 65880000,
             "record": [
               {
                 "atUs": 26280000,

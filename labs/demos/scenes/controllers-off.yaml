@@ -45,9 +45,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -149,9 +149,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -254,9 +254,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -278,7 +278,7 @@ figure:
                 "0": {
                   "atUs": 64680000,
                   "text": "**Nothing replaces the pod**, or stops traffic going to it. The Deployment wants 2 and has 1, but no controller is running to notice.",
-                  "health": {"app":"Degraded"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": {"0":{"status":"Terminating","isReady":false,"isRunning":false}}
                 }
               }
@@ -397,9 +397,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"Degraded"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
                     {"name":"shop","status":"Deleted","isReady":false,"isRunning":false,"isNew":false,"restarts":0,"ip":"10.244.2.2","node":"worker-1"}
@@ -422,15 +422,21 @@ figure:
           },
           {
             "atMs": 3550,
-            "patch": {
-              "off": ["delete"],
-              "panels": {"0":{"atUs":94697152,"health":{"app":"OK"},"pods":{"1":{"status":"Pending","isNew":true,"ip":null,"node":null}},"rules":["10.244.1.2"]}}
-            }
+            "patch": {"off":["delete"],"panels":{"0":{"atUs":94697152,"pods":{"1":{"status":"Pending","isNew":true,"ip":null,"node":null}},"rules":["10.244.1.2"]}}}
           },
           {"atMs":4850,"patch":{"panels":{"0":{"atUs":94700422,"pods":{"1":{"node":"worker-1"}}}}}},
           {
             "atMs": 6150,
-            "patch": {"panels":{"0":{"atUs":94930000,"text":"**A controller counts too few pods**, and creates what’s missing.","pods":{"1":{"status":"ContainerCreating"}}}}}
+            "patch": {
+              "panels": {
+                "0": {
+                  "atUs": 94930000,
+                  "text": "**A controller counts too few pods**, and creates what’s missing.",
+                  "verdicts": {"app":"works"},
+                  "pods": {"1":{"status":"ContainerCreating"}}
+                }
+              }
+            }
           },
           {
             "atMs": 6900,

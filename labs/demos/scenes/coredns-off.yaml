@@ -27,9 +27,9 @@ figure:
                     {"name":"worker-2","role":"worker","isOn":true}
                   ],
                   "components": [],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"name":"OK","ip":"OK"},
+                  "verdicts": {"name":"works","ip":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
                     {"name":"client","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"}
@@ -152,9 +152,9 @@ figure:
                     {"name":"worker-2","role":"worker","isOn":true}
                   ],
                   "components": [],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"name":"OK","ip":"OK"},
+                  "verdicts": {"name":"works","ip":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
                     {"name":"client","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"}
@@ -166,14 +166,13 @@ figure:
               ]
             }
           },
-          {"atMs":1500,"patch":{"panels":{"0":{"atUs":59830000,"health":{"name":"Down"}}}}},
           {
-            "atMs": 2250,
+            "atMs": 1250,
             "patch": {
               "text": "**The client can’t look up `shop`.** The shop is healthy, and its IP address still works.",
               "speed": 1,
               "isGoalMet": true,
-              "panels": {"0":{"atUs":62830000,"text":"**The client can’t look up `shop`.** The shop is healthy, and its IP address still works."}}
+              "panels": {"0":{"atUs":58830000,"text":"**The client can’t look up `shop`.** The shop is healthy, and its IP address still works.","verdicts":{"name":"fails"}}}
             }
           }
         ],
@@ -181,11 +180,9 @@ figure:
           {"atMs":238,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":238,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
           {"atMs":1238,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":1238,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
-          {"atMs":1488,"kind":"name","hops":["name","dns"],"error":"Temporary failure in name resolution","panel":0},
-          {"atMs":2238,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0}
+          {"atMs":1238,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0}
         ],
-        "durationMs": 2500,
+        "durationMs": 1500,
         "loop": [
           {"atMs":700,"kind":"name","hops":["name","dns"],"error":"Temporary failure in name resolution","panel":0},
           {"atMs":700,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
@@ -214,7 +211,7 @@ figure:
         "uses": [{"id":"coredns","atUs":53780000}],
         "runs": [
           {
-            "endUs": 74830000,
+            "endUs": 70830000,
             "record": [
               {
                 "atUs": 26280000,
@@ -283,12 +280,12 @@ figure:
             "atMs": 0,
             "patch": {
               "text": "**New CoreDNS pods are starting.** Lookups work again once one is ready.",
-              "speed": 3.47,
+              "speed": 0.62,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
-                  "atUs": 74880000,
+                  "atUs": 70880000,
                   "text": "**New CoreDNS pods are starting.** Lookups work again once one is ready.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -297,9 +294,9 @@ figure:
                     {"name":"worker-2","role":"worker","isOn":true}
                   ],
                   "components": [],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"name":"Down","ip":"OK"},
+                  "verdicts": {"name":"fails","ip":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
                     {"name":"client","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"}
@@ -311,32 +308,39 @@ figure:
               ]
             }
           },
-          {"atMs":360,"patch":{"panels":{"0":{"atUs":76130000,"dnsPods":1}}}},
-          {"atMs":576,"patch":{"panels":{"0":{"atUs":76880000,"health":{"name":"OK"}}}}},
           {
-            "atMs": 2016,
+            "atMs": 3349,
             "patch": {
               "text": "**A pod calls the `shop` Service in two ways.** Only a call by name needs CoreDNS.",
               "speed": 1,
-              "panels": {"0":{"atUs":81880000,"text":"**A pod calls the `shop` Service in two ways.** Only a call by name needs CoreDNS."}}
+              "panels": {"0":{"atUs":72130000,"text":"**A pod calls the `shop` Service in two ways.** Only a call by name needs CoreDNS.","verdicts":{"name":"works"},"dnsPods":1}}
             }
           },
-          {"atMs":5266,"patch":{"panels":{"0":{"atUs":85130000,"dnsPods":2}}}}
+          {"atMs":12349,"patch":{"panels":{"0":{"atUs":81130000,"dnsPods":2}}}}
         ],
         "requests": [
-          {"atMs":259,"kind":"name","hops":["name","dns"],"error":"Temporary failure in name resolution","panel":0},
-          {"atMs":259,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":547,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
-          {"atMs":1411,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":1699,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
-          {"atMs":2916,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":2916,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
-          {"atMs":3916,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":3916,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
-          {"atMs":4916,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":4916,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0}
+          {"atMs":1449,"kind":"name","hops":["name","dns"],"error":"Temporary failure in name resolution","panel":0},
+          {"atMs":1449,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":3999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":3999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
+          {"atMs":4999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":4999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
+          {"atMs":5999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":5999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
+          {"atMs":6999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":6999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
+          {"atMs":7999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":7999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
+          {"atMs":8999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":8999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
+          {"atMs":9999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":9999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
+          {"atMs":10999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":10999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
+          {"atMs":11999,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":11999,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0}
         ],
-        "durationMs": 5516,
+        "durationMs": 12599,
         "loop": [
           {"atMs":400,"kind":"ip","hops":["ip","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":400,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0},
@@ -362,10 +366,10 @@ figure:
           {"atMs":10400,"kind":"name","hops":["name","dns"],"followUps":[[{"hops":["name","worker-1/rules","pod/10.244.1.2"]}]],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"coredns","atUs":53780000},{"id":"coredns","atUs":74830000}],
+        "uses": [{"id":"coredns","atUs":53780000},{"id":"coredns","atUs":70830000}],
         "runs": [
           {
-            "endUs": 97130000,
+            "endUs": 93130000,
             "record": [
               {
                 "atUs": 26280000,
@@ -424,7 +428,7 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl -n kube-system scale deployment coredns --replicas=0","code":0}]
               },
               {
-                "atUs": 74830000,
+                "atUs": 70830000,
                 "input": {"type":"type","terminal":"workstation","text":"kubectl -n kube-system scale deployment coredns --replicas=2\r"},
                 "isAtPrompt": true,
                 "results": [{"machine":"workstation","line":"kubectl -n kube-system scale deployment coredns --replicas=2","code":0}],

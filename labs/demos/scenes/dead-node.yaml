@@ -33,9 +33,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -43,7 +43,7 @@ figure:
                   "rules": ["10.244.2.2","10.244.1.2"],
                   "wantedPods": 2,
                   "milestones": [{"label":"Node is NotReady"},{"label":"Pod is evicted"},{"label":"New pod is ready"}],
-                  "strip": {"monitor":"app","fromUs":39630000,"marks":[],"changes":[{"atUs":29630000,"level":"up"}]}
+                  "strip": {"monitor":"app","fromUs":39630000,"marks":[],"changes":[{"atUs":0,"level":"up"}]}
                 }
               ]
             }
@@ -139,9 +139,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"off"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"Degraded"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -153,7 +153,7 @@ figure:
                     "monitor": "app",
                     "fromUs": 39630000,
                     "marks": [{"atUs":52630000,"kind":"fault","label":"worker-2 off","text":"Power of worker-2: off"}],
-                    "changes": [{"atUs":29630000,"level":"up"},{"atUs":52630000,"level":"partial"}]
+                    "changes": [{"atUs":0,"level":"up"},{"atUs":52630000,"level":"partial"}]
                   }
                 }
               ]
@@ -173,7 +173,7 @@ figure:
           {"atMs":5719,"patch":{"panels":{"0":{"atUs":98380000}}}},
           {"atMs":6219,"patch":{"panels":{"0":{"atUs":102380000}}}},
           {
-            "atMs": 6594,
+            "atMs": 8025,
             "patch": {
               "text": "**worker-2 is NotReady.** Kubernetes waits 300 seconds in case it returns.",
               "speed": 45,
@@ -182,7 +182,7 @@ figure:
                   "atUs": 105380000,
                   "text": "**worker-2 is NotReady.** Kubernetes waits 300 seconds in case it returns.",
                   "hosts": {"3":{"isNotReady":true}},
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": {"1":{"isReady":false,"evictionUs":405351593}},
                   "rules": ["10.244.2.2"],
                   "milestones": {"0":{"seconds":52}},
@@ -190,31 +190,28 @@ figure:
                     "marks": [
                       {"atUs":52630000,"kind":"fault","label":"worker-2 off","text":"Power of worker-2: off"},
                       {"atUs":105380000,"kind":"event","label":"Node is NotReady","text":"Node is NotReady"}
-                    ]
+                    ],
+                    "changes": [{"atUs":0,"level":"up"},{"atUs":52630000,"level":"partial"},{"atUs":105380000,"level":"up"}]
                   }
                 }
               }
             }
           },
+          {"atMs":8525,"patch":{"panels":{"0":{"atUs":127880000}}}},
+          {"atMs":9025,"patch":{"panels":{"0":{"atUs":150380000}}}},
+          {"atMs":9525,"patch":{"panels":{"0":{"atUs":172880000}}}},
+          {"atMs":10025,"patch":{"panels":{"0":{"atUs":195380000}}}},
+          {"atMs":10525,"patch":{"panels":{"0":{"atUs":217880000}}}},
+          {"atMs":11025,"patch":{"panels":{"0":{"atUs":240380000}}}},
+          {"atMs":11525,"patch":{"panels":{"0":{"atUs":262880000}}}},
+          {"atMs":12025,"patch":{"panels":{"0":{"atUs":285380000}}}},
+          {"atMs":12525,"patch":{"panels":{"0":{"atUs":307880000}}}},
+          {"atMs":13025,"patch":{"panels":{"0":{"atUs":330380000}}}},
+          {"atMs":13525,"patch":{"panels":{"0":{"atUs":352880000}}}},
+          {"atMs":14025,"patch":{"panels":{"0":{"atUs":375380000}}}},
+          {"atMs":14525,"patch":{"panels":{"0":{"atUs":397880000}}}},
           {
-            "atMs": 6599,
-            "patch": {"panels":{"0":{"atUs":105630000,"strip":{"changes":[{"atUs":29630000,"level":"up"},{"atUs":52630000,"level":"partial"},{"atUs":105630000,"level":"up"}]}}}}
-          },
-          {"atMs":7099,"patch":{"panels":{"0":{"atUs":128130000}}}},
-          {"atMs":7599,"patch":{"panels":{"0":{"atUs":150630000}}}},
-          {"atMs":8099,"patch":{"panels":{"0":{"atUs":173130000}}}},
-          {"atMs":8599,"patch":{"panels":{"0":{"atUs":195630000}}}},
-          {"atMs":9099,"patch":{"panels":{"0":{"atUs":218130000}}}},
-          {"atMs":9599,"patch":{"panels":{"0":{"atUs":240630000}}}},
-          {"atMs":10099,"patch":{"panels":{"0":{"atUs":263130000}}}},
-          {"atMs":10599,"patch":{"panels":{"0":{"atUs":285630000}}}},
-          {"atMs":11099,"patch":{"panels":{"0":{"atUs":308130000}}}},
-          {"atMs":11599,"patch":{"panels":{"0":{"atUs":330630000}}}},
-          {"atMs":12099,"patch":{"panels":{"0":{"atUs":353130000}}}},
-          {"atMs":12599,"patch":{"panels":{"0":{"atUs":375630000}}}},
-          {"atMs":13099,"patch":{"panels":{"0":{"atUs":398130000}}}},
-          {
-            "atMs": 13260,
+            "atMs": 14691,
             "patch": {
               "text": "**The pod was evicted**, so its Deployment is starting a new one.",
               "speed": 0.69,
@@ -239,10 +236,10 @@ figure:
               }
             }
           },
-          {"atMs":13989,"patch":{"panels":{"0":{"atUs":405880000}}}},
-          {"atMs":14717,"patch":{"panels":{"0":{"atUs":406380000}}}},
+          {"atMs":15420,"patch":{"panels":{"0":{"atUs":405880000}}}},
+          {"atMs":16148,"patch":{"panels":{"0":{"atUs":406380000}}}},
           {
-            "atMs": 15081,
+            "atMs": 16512,
             "patch": {
               "text": "**A new pod is serving on worker-1.** The evicted one stays `Terminating` until its node returns.",
               "speed": 1,
@@ -287,34 +284,34 @@ figure:
           {"atMs":5684,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
           {"atMs":5875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":6125,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":6660,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":7088,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7340,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":7599,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8016,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":8088,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8599,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8695,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":9088,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9368,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":9599,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10048,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":10088,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10507,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":10599,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":11088,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":11195,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":11599,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":11877,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":12088,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":12555,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":12599,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":13088,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":13236,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":13625,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":15081,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
+          {"atMs":8091,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":8519,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":8771,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":9030,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":9447,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":9519,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":10030,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":10126,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":10519,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":10799,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":11030,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":11479,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":11519,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":11938,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":12030,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":12519,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":12626,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":13030,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":13308,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":13519,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":13986,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":14030,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":14519,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":14667,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":15056,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":16512,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
         ],
-        "durationMs": 15331,
+        "durationMs": 16762,
         "loop": [
           {"atMs":750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.3"],"panel":0},
           {"atMs":1750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.3"],"panel":0},

@@ -33,9 +33,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -149,9 +149,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -162,6 +162,7 @@ figure:
               ]
             }
           },
+          {"atMs":41,"patch":{"panels":{"0":{"atUs":52880000,"verdicts":{"api":"fails"}}}}},
           {"atMs":414,"patch":{"panels":{"0":{"atUs":55130000,"components":{"0":{"problem":"not ready"}}}}}},
           {
             "atMs": 1200,
@@ -266,14 +267,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**etcd is starting**, and reading its data from disk.",
+              "text": "**etcd is starting**, and the API server is waiting for it.",
               "speed": 4,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
                   "atUs": 71880000,
-                  "text": "**etcd is starting**, and reading its data from disk.",
+                  "text": "**etcd is starting**, and the API server is waiting for it.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true},
@@ -287,9 +288,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":0,"hasQuorum":false},
+                  "etcd": {"members":1,"available":0,"needed":1,"hasQuorum":false},
                   "backends": [],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"fails","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -303,13 +304,12 @@ figure:
           {"atMs":125,"patch":{"panels":{"0":{"atUs":72380000,"components":{"1":{"status":"running","problem":"no leader"}},"etcd":{"available":1,"hasQuorum":true}}}}},
           {"atMs":438,"patch":{"panels":{"0":{"atUs":73630000,"components":{"1":{"problem":null}}}}}},
           {"atMs":1375,"patch":{"panels":{"0":{"atUs":77380000,"components":{"0":{"problem":null}}}}}},
-          {"atMs":1938,"patch":{"panels":{"0":{"atUs":79630000,"health":{"api":"Degraded"}}}}},
           {
-            "atMs": 3250,
+            "atMs": 3588,
             "patch": {
               "text": "**etcd is back with every object**, so the API works again.",
               "speed": 1,
-              "panels": {"0":{"atUs":84880000,"text":"**etcd is back with every object**, so the API works again.","health":{"api":"OK"}}}
+              "panels": {"0":{"atUs":79380000,"text":"**etcd is back with every object**, so the API works again.","verdicts":{"api":"works"}}}
             }
           }
         ],
@@ -321,44 +321,38 @@ figure:
           {"atMs":938,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1188,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
           {"atMs":1438,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":1688,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1938,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2188,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":2438,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":2438,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2938,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":2938,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":1688,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0}
         ],
-        "durationMs": 3500,
+        "durationMs": 3838,
         "loop": [
-          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":2000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":9000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":10000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"etcd","atUs":52630000},{"id":"etcd","atUs":71880000}],
         "runs": [
           {
-            "endUs": 96880000,
+            "endUs": 91380000,
             "record": [
               {
                 "atUs": 26280000,
@@ -397,12 +391,7 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               },
               {"atUs":52630000,"input":{"type":"fault","fault":{"kind":"stop","machine":"cp-1","unit":"etcd"}},"isAtPrompt":true},
-              {
-                "atUs": 71880000,
-                "input": {"type":"fault","fault":{"kind":"start","machine":"cp-1","unit":"etcd"}},
-                "isAtPrompt": true,
-                "decisions": [["etcd-leader#1","cp-1"],["lease/kube-controller-manager#1","cp-1"],["lease/kube-scheduler#1","cp-1"]]
-              }
+              {"atUs":71880000,"input":{"type":"fault","fault":{"kind":"start","machine":"cp-1","unit":"etcd"}},"isAtPrompt":true,"decisions":[["etcd-leader#1","cp-1"]]}
             ],
             "seed": "stacked-1-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-scheduler\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-1\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"node/kube-system/coredns-5f666556b4-jcqxw\",\"cp-1\"],[\"node/kube-system/coredns-5f666556b4-bxnx7\",\"cp-1\"],[\"ip/kube-system/coredns-5f666556b4-bxnx7\",\"10.244.0.2\"],[\"ip/kube-system/coredns-5f666556b4-jcqxw\",\"10.244.0.3\"],[\"backend-picks/cp-1\",\"1/351\"],[\"cidr/worker-2\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"backend-picks/worker-2\",\"1/431\"],[\"backend-picks/worker-1\",\"1/412\"]]"
           }

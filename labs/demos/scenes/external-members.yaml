@@ -44,13 +44,13 @@ figure:
                     {"host":"etcd-2","name":"etcd","status":"running"},
                     {"host":"etcd-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK"}
+                  "verdicts": {"api":"works"}
                 }
               ]
             }
@@ -121,13 +121,13 @@ figure:
                     {"host":"etcd-2","name":"etcd","status":"running"},
                     {"host":"etcd-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Degraded"}
+                  "verdicts": {"api":"unsettled"}
                 }
               ]
             }
@@ -136,19 +136,16 @@ figure:
           {"atMs":1167,"patch":{"panels":{"0":{"atUs":54280000,"components":{"3":{"problem":"not ready"}}}}}},
           {"atMs":1333,"patch":{"panels":{"0":{"atUs":54780000,"components":{"2":{"problem":null}}}}}},
           {"atMs":1583,"patch":{"panels":{"0":{"atUs":55530000,"components":{"3":{"problem":null}}}}}},
-          {"atMs":2250,"patch":{"panels":{"0":{"atUs":57530000,"health":{"api":"OK"}}}}},
           {"atMs":2833,"patch":{"panels":{"0":{"atUs":59280000,"components":{"3":{"problem":"not ready"}}}}}},
           {"atMs":2917,"patch":{"panels":{"0":{"atUs":59530000,"components":{"3":{"problem":null}}}}}},
-          {"atMs":3000,"patch":{"panels":{"0":{"atUs":59780000,"health":{"api":"Degraded"}}}}},
           {"atMs":3500,"patch":{"panels":{"0":{"atUs":61280000,"components":{"1":{"problem":"not ready"}}}}}},
           {"atMs":3750,"patch":{"panels":{"0":{"atUs":62030000,"components":{"1":{"problem":null}}}}}},
-          {"atMs":4917,"patch":{"panels":{"0":{"atUs":65530000,"health":{"api":"OK"}}}}},
           {
-            "atMs": 5417,
+            "atMs": 4900,
             "patch": {
               "text": "**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another.",
               "speed": 1,
-              "panels": {"0":{"atUs":67030000,"text":"**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another."}}
+              "panels": {"0":{"atUs":62530000,"text":"**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another.","verdicts":{"api":"works"}}}
             }
           }
         ],
@@ -162,29 +159,27 @@ figure:
           {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":0},
           {"atMs":2333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":0},
           {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":3667,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":5333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":0}
+          {"atMs":3667,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":0}
         ],
-        "durationMs": 5667,
+        "durationMs": 5150,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":0}
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":0},
+          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":0},
+          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":0},
+          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"etcd-1","atUs":50780000}],
         "runs": [
           {
-            "endUs": 79030000,
+            "endUs": 74530000,
             "record": [
               {
                 "atUs": 27730000,
@@ -214,7 +209,7 @@ figure:
               "off": ["etcd-1","etcd-2"],
               "panels": [
                 {
-                  "atUs": 79030000,
+                  "atUs": 74530000,
                   "text": "**The API is down.** 1 of 3 etcd members is up, but a quorum needs 2.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -236,63 +231,65 @@ figure:
                     {"host":"etcd-2","name":"etcd","status":"off"},
                     {"host":"etcd-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":1,"hasQuorum":false},
+                  "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down"}
+                  "verdicts": {"api":"fails"}
                 }
               ]
             }
           },
-          {"atMs":1250,"patch":{"panels":{"0":{"atUs":80280000,"components":{"6":{"problem":"no leader"}}}}}},
-          {"atMs":2250,"patch":{"panels":{"0":{"atUs":81280000,"components":{"3":{"problem":"not ready"}}}}}},
-          {"atMs":3000,"patch":{"panels":{"0":{"atUs":82030000,"components":{"1":{"problem":"not ready"}}}}}},
-          {"atMs":3250,"patch":{"panels":{"0":{"atUs":82280000,"components":{"2":{"problem":"not ready"}},"backends":{"0":{"checks":1},"2":{"checks":1}}}}}},
-          {"atMs":5750,"patch":{"panels":{"0":{"atUs":84780000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":7250,"patch":{"panels":{"0":{"atUs":86280000,"backends":{"0":{"checks":2},"2":{"checks":2}}}}}},
-          {"atMs":9250,"patch":{"panels":{"0":{"atUs":88280000,"backends":{"2":{"isUp":false,"checks":0}}}}}},
-          {"atMs":9750,"patch":{"panels":{"0":{"atUs":88780000,"backends":{"1":{"checks":2}}}}}},
-          {"atMs":11250,"patch":{"panels":{"0":{"atUs":90280000,"backends":{"0":{"isUp":false,"checks":0}}}}}},
-          {"atMs":13750,"patch":{"panels":{"0":{"atUs":92780000,"components":{"0":{"problem":"no backends"}},"backends":{"1":{"isUp":false,"checks":0}}}}}}
+          {"atMs":1750,"patch":{"panels":{"0":{"atUs":76280000,"components":{"6":{"problem":"no leader"}}}}}},
+          {"atMs":2250,"patch":{"panels":{"0":{"atUs":76780000,"components":{"2":{"problem":"not ready"}},"backends":{"1":{"checks":1}}}}}},
+          {"atMs":2750,"patch":{"panels":{"0":{"atUs":77280000,"components":{"3":{"problem":"not ready"}}}}}},
+          {"atMs":3500,"patch":{"panels":{"0":{"atUs":78030000,"components":{"1":{"problem":"not ready"}}}}}},
+          {"atMs":3750,"patch":{"panels":{"0":{"atUs":78280000,"backends":{"2":{"checks":1}}}}}},
+          {"atMs":5750,"patch":{"panels":{"0":{"atUs":80280000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":6250,"patch":{"panels":{"0":{"atUs":80780000,"backends":{"1":{"checks":2}}}}}},
+          {"atMs":7750,"patch":{"panels":{"0":{"atUs":82280000,"backends":{"2":{"checks":2}}}}}},
+          {"atMs":9750,"patch":{"panels":{"0":{"atUs":84280000,"backends":{"0":{"checks":2}}}}}},
+          {"atMs":10250,"patch":{"panels":{"0":{"atUs":84780000,"backends":{"1":{"isUp":false,"checks":0}}}}}},
+          {"atMs":11750,"patch":{"panels":{"0":{"atUs":86280000,"backends":{"2":{"isUp":false,"checks":0}}}}}},
+          {"atMs":13750,"patch":{"panels":{"0":{"atUs":88280000,"components":{"0":{"problem":"no backends"}},"backends":{"0":{"isUp":false,"checks":0}}}}}}
         ],
         "requests": [
-          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":11750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":12750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":13750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0}
+          {"atMs":250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":1250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":2250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":3250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":4250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":5250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":6250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":7250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":8250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":9250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":10250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":11250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":12250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":13250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"error":"timed out","panel":0}
         ],
         "durationMs": 14000,
         "loop": [
-          {"atMs":750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0}
+          {"atMs":250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":3250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":4250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":5250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":6250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":7250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":8250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":9250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":10250,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"etcd-1","atUs":50780000},{"id":"etcd-2","atUs":79030000}],
+        "uses": [{"id":"etcd-1","atUs":50780000},{"id":"etcd-2","atUs":74530000}],
         "runs": [
           {
-            "endUs": 104780000,
+            "endUs": 100280000,
             "record": [
               {
                 "atUs": 27730000,
@@ -306,7 +303,7 @@ figure:
                 "isAtPrompt": true,
                 "decisions": [["etcd-leader#1","etcd-3"],["lease/kube-scheduler#1","cp-3"],["lease/kube-controller-manager#1","cp-2"]]
               },
-              {"atUs":79030000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"etcd-2"}},"isAtPrompt":true}
+              {"atUs":74530000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"etcd-2"}},"isAtPrompt":true}
             ],
             "seed": "external-3-3-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"etcd-1\"],[\"lease/kube-controller-manager\",\"cp-1\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/cp-1\",\"10.244.4.0/24\"],[\"node/kube-system/coredns-5f666556b4-jhfln\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-ktt2f\",\"worker-2\"],[\"backend-picks/cp-2\",\"1/317\"],[\"ip/kube-system/coredns-5f666556b4-jhfln\",\"10.244.2.2\"],[\"backend-picks/worker-2\",\"1/374\"],[\"backend-picks/cp-1\",\"1/341\"],[\"ip/kube-system/coredns-5f666556b4-ktt2f\",\"10.244.3.2\"],[\"backend-picks/cp-3\",\"1/366\"],[\"backend-picks/worker-1\",\"1/438\"]]"
           }
@@ -318,12 +315,12 @@ figure:
             "atMs": 0,
             "patch": {
               "text": "**The control plane is recovering** by itself.",
-              "speed": 4,
+              "speed": 3.49,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
-                  "atUs": 104780000,
+                  "atUs": 100280000,
                   "text": "**The control plane is recovering** by itself.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -345,23 +342,23 @@ figure:
                     {"host":"etcd-2","name":"etcd","status":"starting"},
                     {"host":"etcd-3","name":"etcd","status":"running","problem":"no leader"}
                   ],
-                  "etcd": {"members":3,"available":1,"hasQuorum":false},
+                  "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down"}
+                  "verdicts": {"api":"fails"}
                 }
               ]
             }
           },
           {
-            "atMs": 63,
+            "atMs": 72,
             "patch": {
               "panels": {
                 "0": {
-                  "atUs": 105030000,
+                  "atUs": 100530000,
                   "components": {"4":{"status":"running","problem":"no leader"},"5":{"status":"running","problem":"no leader"}},
                   "etcd": {"available":3,"hasQuorum":true}
                 }
@@ -369,62 +366,58 @@ figure:
             }
           },
           {
-            "atMs": 250,
+            "atMs": 286,
             "patch": {
               "panels": {
                 "0": {
-                  "atUs": 105780000,
+                  "atUs": 101280000,
                   "components": {"1":{"problem":null},"2":{"problem":null},"3":{"problem":null},"4":{"problem":null},"5":{"problem":null},"6":{"problem":null}},
-                  "backends": {"0":{"checks":1},"2":{"checks":1}}
+                  "backends": {"2":{"checks":1}}
                 }
               }
             }
           },
-          {"atMs":500,"patch":{"panels":{"0":{"atUs":106780000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":572,"patch":{"panels":{"0":{"atUs":102280000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":716,"patch":{"panels":{"0":{"atUs":102780000,"backends":{"1":{"checks":1}}}}}},
           {
-            "atMs": 750,
-            "patch": {
-              "panels": {"0":{"atUs":107780000,"components":{"0":{"problem":null}},"backends":{"0":{"isUp":true,"checks":0},"2":{"isUp":true,"checks":0}},"health":{"api":"Degraded"}}}
-            }
+            "atMs": 2616,
+            "patch": {"panels":{"0":{"atUs":103280000,"components":{"0":{"problem":null}},"backends":{"2":{"isUp":true,"checks":0}},"verdicts":{"api":"works"}}}}
           },
-          {"atMs":1000,"patch":{"panels":{"0":{"atUs":108780000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
+          {"atMs":2902,"patch":{"panels":{"0":{"atUs":104280000,"backends":{"0":{"isUp":true,"checks":0}}}}}},
           {
-            "atMs": 2063,
+            "atMs": 3045,
             "patch": {
               "text": "**All 3 etcd members are up.** A quorum needs 2.",
               "speed": 1,
-              "panels": {"0":{"atUs":113030000,"text":"**All 3 etcd members are up.** A quorum needs 2.","health":{"api":"OK"}}}
+              "panels": {"0":{"atUs":104780000,"text":"**All 3 etcd members are up.** A quorum needs 2.","backends":{"1":{"isUp":true,"checks":0}}}}
             }
           }
         ],
         "requests": [
-          {"atMs":0,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":1250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-1/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":0}
+          {"atMs":143,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":716,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2759,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":0},
+          {"atMs":3045,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":0}
         ],
-        "durationMs": 2313,
+        "durationMs": 3295,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-1/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-1/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-1/etcd"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":0}
+          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-1/etcd"],"panel":0},
+          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":0},
+          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-1/etcd"],"panel":0},
+          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":0},
+          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-1/etcd"],"panel":0},
+          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":0},
+          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"etcd-1","atUs":50780000},{"id":"etcd-2","atUs":79030000},{"id":"etcd-1","atUs":104780000},{"id":"etcd-2","atUs":104780000}],
+        "uses": [{"id":"etcd-1","atUs":50780000},{"id":"etcd-2","atUs":74530000},{"id":"etcd-1","atUs":100280000},{"id":"etcd-2","atUs":100280000}],
         "runs": [
           {
-            "endUs": 125030000,
+            "endUs": 116780000,
             "record": [
               {
                 "atUs": 27730000,
@@ -438,13 +431,13 @@ figure:
                 "isAtPrompt": true,
                 "decisions": [["etcd-leader#1","etcd-3"],["lease/kube-scheduler#1","cp-3"],["lease/kube-controller-manager#1","cp-2"]]
               },
-              {"atUs":79030000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"etcd-2"}},"isAtPrompt":true},
-              {"atUs":104780000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"etcd-1"}},"isAtPrompt":true},
+              {"atUs":74530000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"etcd-2"}},"isAtPrompt":true},
+              {"atUs":100280000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"etcd-1"}},"isAtPrompt":true},
               {
-                "atUs": 104780000,
+                "atUs": 100280000,
                 "input": {"type":"fault","fault":{"kind":"power-on","machine":"etcd-2"}},
                 "isAtPrompt": true,
-                "decisions": [["etcd-leader#2","etcd-2"],["lease/kube-controller-manager#2","cp-1"],["lease/kube-scheduler#2","cp-1"]]
+                "decisions": [["etcd-leader#2","etcd-2"],["lease/kube-controller-manager#2","cp-3"],["lease/kube-scheduler#2","cp-1"]]
               }
             ],
             "seed": "external-3-3-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"etcd-1\"],[\"lease/kube-controller-manager\",\"cp-1\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/cp-1\",\"10.244.4.0/24\"],[\"node/kube-system/coredns-5f666556b4-jhfln\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-ktt2f\",\"worker-2\"],[\"backend-picks/cp-2\",\"1/317\"],[\"ip/kube-system/coredns-5f666556b4-jhfln\",\"10.244.2.2\"],[\"backend-picks/worker-2\",\"1/374\"],[\"backend-picks/cp-1\",\"1/341\"],[\"ip/kube-system/coredns-5f666556b4-ktt2f\",\"10.244.3.2\"],[\"backend-picks/cp-3\",\"1/366\"],[\"backend-picks/worker-1\",\"1/438\"]]"

@@ -45,14 +45,14 @@ figure:
                     {"host":"cp-4","name":"kube-apiserver","status":"running"},
                     {"host":"cp-4","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":4,"available":4,"hasQuorum":true},
+                  "etcd": {"members":4,"available":4,"needed":3,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-4","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"}
+                  "verdicts": {"api":"works","app":"works"}
                 }
               ]
             }
@@ -153,29 +153,33 @@ figure:
                     {"host":"cp-4","name":"kube-apiserver","status":"off"},
                     {"host":"cp-4","name":"etcd","status":"off"}
                   ],
-                  "etcd": {"members":4,"available":3,"hasQuorum":true},
+                  "etcd": {"members":4,"available":3,"needed":3,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-4","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"}
+                  "verdicts": {"api":"unsettled","app":"works"}
                 }
               ]
             }
           },
-          {"atMs":333,"patch":{"panels":{"0":{"atUs":54540000,"health":{"api":"Degraded"}}}}},
           {"atMs":750,"patch":{"panels":{"0":{"atUs":55790000,"backends":{"3":{"checks":1}}}}}},
           {"atMs":2083,"patch":{"panels":{"0":{"atUs":59790000,"backends":{"3":{"checks":2}}}}}},
-          {"atMs":3417,"patch":{"panels":{"0":{"atUs":63790000,"backends":{"3":{"isUp":false,"checks":0}}}}}},
-          {"atMs":4917,"patch":{"panels":{"0":{"atUs":68290000,"health":{"api":"OK"}}}}},
           {
-            "atMs": 5083,
+            "atMs": 4900,
             "patch": {
               "text": "**The API works.** 3 of 4 etcd members are up, which is a quorum. It can’t lose another.",
               "speed": 1,
-              "panels": {"0":{"atUs":68790000,"text":"**The API works.** 3 of 4 etcd members are up, which is a quorum. It can’t lose another."}}
+              "panels": {
+                "0": {
+                  "atUs": 63790000,
+                  "text": "**The API works.** 3 of 4 etcd members are up, which is a quorum. It can’t lose another.",
+                  "backends": {"3":{"isUp":false,"checks":0}},
+                  "verdicts": {"api":"works"}
+                }
+              }
             }
           }
         ],
@@ -186,23 +190,19 @@ figure:
           {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":2667,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":3333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3667,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":4667,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":3333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
-        "durationMs": 5333,
+        "durationMs": 5150,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
@@ -210,7 +210,7 @@ figure:
         "uses": [{"id":"cp-4","atUs":53540000}],
         "runs": [
           {
-            "endUs": 80790000,
+            "endUs": 75790000,
             "record": [
               {
                 "atUs": 27390000,
@@ -265,7 +265,7 @@ figure:
               "off": ["cp-4","cp-3"],
               "panels": [
                 {
-                  "atUs": 80790000,
+                  "atUs": 75790000,
                   "text": "**The API is down.** 2 of 4 etcd members are up, but a quorum needs 3.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -287,46 +287,46 @@ figure:
                     {"host":"cp-4","name":"kube-apiserver","status":"off"},
                     {"host":"cp-4","name":"etcd","status":"off"}
                   ],
-                  "etcd": {"members":4,"available":2,"hasQuorum":false},
+                  "etcd": {"members":4,"available":2,"needed":3,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-4","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down","app":"OK"}
+                  "verdicts": {"api":"fails","app":"works"}
                 }
               ]
             }
           },
-          {"atMs":1500,"patch":{"panels":{"0":{"atUs":82290000,"components":{"2":{"problem":"no leader"}}}}}},
-          {"atMs":2500,"patch":{"panels":{"0":{"atUs":83290000,"components":{"3":{"problem":"not ready"}},"backends":{"2":{"checks":1}}}}}},
-          {"atMs":3000,"patch":{"panels":{"0":{"atUs":83790000,"components":{"1":{"problem":"not ready"}}}}}},
-          {"atMs":3250,"patch":{"panels":{"0":{"atUs":84040000,"components":{"4":{"problem":"no leader"}}}}}},
-          {"atMs":3500,"patch":{"panels":{"0":{"atUs":84290000,"backends":{"0":{"checks":1}}}}}},
-          {"atMs":4000,"patch":{"panels":{"0":{"atUs":84790000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":5500,"patch":{"panels":{"0":{"atUs":86290000,"backends":{"0":{"checks":2}}}}}},
-          {"atMs":6500,"patch":{"panels":{"0":{"atUs":87290000,"backends":{"2":{"checks":2}}}}}},
-          {"atMs":8000,"patch":{"panels":{"0":{"atUs":88790000,"backends":{"1":{"checks":2}}}}}},
-          {"atMs":9500,"patch":{"panels":{"0":{"atUs":90290000,"backends":{"0":{"isUp":false,"checks":0}}}}}},
-          {"atMs":10500,"patch":{"panels":{"0":{"atUs":91290000,"backends":{"2":{"isUp":false,"checks":0}}}}}},
-          {"atMs":12000,"patch":{"panels":{"0":{"atUs":92790000,"components":{"0":{"problem":"no backends"}},"backends":{"1":{"isUp":false,"checks":0}}}}}}
+          {"atMs":1500,"patch":{"panels":{"0":{"atUs":77290000,"components":{"2":{"problem":"no leader"}}}}}},
+          {"atMs":2500,"patch":{"panels":{"0":{"atUs":78290000,"components":{"1":{"problem":"not ready"},"3":{"problem":"not ready"}},"backends":{"0":{"checks":1}}}}}},
+          {"atMs":3250,"patch":{"panels":{"0":{"atUs":79040000,"components":{"4":{"problem":"no leader"}}}}}},
+          {"atMs":3500,"patch":{"panels":{"0":{"atUs":79290000,"backends":{"2":{"checks":1}}}}}},
+          {"atMs":5000,"patch":{"panels":{"0":{"atUs":80790000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":6500,"patch":{"panels":{"0":{"atUs":82290000,"backends":{"0":{"checks":2}}}}}},
+          {"atMs":7500,"patch":{"panels":{"0":{"atUs":83290000,"backends":{"2":{"checks":2}}}}}},
+          {"atMs":9000,"patch":{"panels":{"0":{"atUs":84790000,"backends":{"1":{"checks":2}}}}}},
+          {"atMs":10500,"patch":{"panels":{"0":{"atUs":86290000,"backends":{"0":{"isUp":false,"checks":0}}}}}},
+          {"atMs":11500,"patch":{"panels":{"0":{"atUs":87290000,"backends":{"2":{"isUp":false,"checks":0}}}}}},
+          {"atMs":13000,"patch":{"panels":{"0":{"atUs":88790000,"components":{"0":{"problem":"no backends"}},"backends":{"1":{"isUp":false,"checks":0}}}}}}
         ],
         "requests": [
-          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
-          {"atMs":11750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0}
+          {"atMs":11750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0},
+          {"atMs":12750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"error":"timed out","panel":0}
         ],
-        "durationMs": 12250,
+        "durationMs": 13250,
         "loop": [
           {"atMs":500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
           {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
@@ -341,10 +341,10 @@ figure:
           {"atMs":10500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"cp-4","atUs":53540000},{"id":"cp-3","atUs":80790000}],
+        "uses": [{"id":"cp-4","atUs":53540000},{"id":"cp-3","atUs":75790000}],
         "runs": [
           {
-            "endUs": 104790000,
+            "endUs": 100790000,
             "record": [
               {
                 "atUs": 27390000,
@@ -383,7 +383,7 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               },
               {"atUs":53540000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-4"}},"isAtPrompt":true},
-              {"atUs":80790000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-3"}},"isAtPrompt":true}
+              {"atUs":75790000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-3"}},"isAtPrompt":true}
             ],
             "seed": "stacked-4-2;revision=1;generation=9;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/cp-4\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"cidr/worker-2\",\"10.244.5.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-4wnqd\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-5hdfl\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5hdfl\",\"10.244.4.2\"],[\"ip/kube-system/coredns-5f666556b4-4wnqd\",\"10.244.5.2\"],[\"backend-picks/cp-4\",\"1/474\"],[\"backend-picks/cp-1\",\"1/330\"],[\"backend-picks/cp-3\",\"1/305\"],[\"backend-picks/cp-2\",\"1/369\"],[\"backend-picks/worker-1\",\"1/380\"],[\"backend-picks/worker-2\",\"1/377\"]]"
           }
@@ -400,7 +400,7 @@ figure:
               "off": [],
               "panels": [
                 {
-                  "atUs": 104790000,
+                  "atUs": 100790000,
                   "text": "**The control plane is recovering** by itself.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -422,85 +422,87 @@ figure:
                     {"host":"cp-4","name":"kube-apiserver","status":"stopped"},
                     {"host":"cp-4","name":"etcd","status":"stopped"}
                   ],
-                  "etcd": {"members":4,"available":2,"hasQuorum":false},
+                  "etcd": {"members":4,"available":2,"needed":3,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-4","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down","app":"OK"}
+                  "verdicts": {"api":"fails","app":"works"}
                 }
               ]
             }
           },
           {
             "atMs": 63,
-            "patch": {"panels":{"0":{"atUs":105040000,"components":{"5":{"status":"starting"},"6":{"status":"starting"},"7":{"status":"starting"},"8":{"status":"starting"}}}}}
+            "patch": {"panels":{"0":{"atUs":101040000,"components":{"5":{"status":"starting"},"6":{"status":"starting"},"7":{"status":"starting"},"8":{"status":"starting"}}}}}
           },
-          {"atMs":250,"patch":{"panels":{"0":{"atUs":105790000,"components":{"6":{"status":"running","problem":"no leader"}},"etcd":{"available":3,"hasQuorum":true}}}}},
-          {"atMs":313,"patch":{"panels":{"0":{"atUs":106040000,"components":{"8":{"status":"running","problem":"no leader"}},"etcd":{"available":4}}}}},
           {
-            "atMs": 500,
+            "atMs": 250,
             "patch": {
               "panels": {
                 "0": {
-                  "atUs": 106790000,
-                  "components": {"1":{"problem":null},"2":{"problem":null},"3":{"problem":null},"4":{"problem":null},"6":{"problem":null},"8":{"problem":null}},
-                  "backends": {"1":{"checks":1}}
+                  "atUs": 101790000,
+                  "components": {"1":{"problem":null},"2":{"problem":null},"3":{"problem":null},"4":{"problem":null},"6":{"status":"running"}},
+                  "etcd": {"available":3,"hasQuorum":true},
+                  "backends": {"0":{"checks":1}}
                 }
               }
             }
           },
+          {"atMs":313,"patch":{"panels":{"0":{"atUs":102040000,"components":{"8":{"status":"running"}},"etcd":{"available":4}}}}},
           {
-            "atMs": 625,
-            "patch": {"panels":{"0":{"atUs":107290000,"components":{"5":{"status":"running","problem":"not ready"},"7":{"status":"running","problem":"not ready"}}}}}
+            "atMs": 438,
+            "patch": {"panels":{"0":{"atUs":102540000,"components":{"5":{"status":"running","problem":"not ready"},"7":{"status":"running","problem":"not ready"}}}}}
           },
-          {"atMs":875,"patch":{"panels":{"0":{"atUs":108290000,"backends":{"0":{"checks":1}}}}}},
-          {"atMs":938,"patch":{"panels":{"0":{"atUs":108540000,"components":{"7":{"problem":null}}}}}},
-          {"atMs":1000,"patch":{"panels":{"0":{"atUs":108790000,"components":{"0":{"problem":null},"5":{"problem":null}},"backends":{"1":{"isUp":true,"checks":0}}}}}},
-          {"atMs":1125,"patch":{"panels":{"0":{"atUs":109290000,"backends":{"2":{"checks":1}}}}}},
-          {"atMs":1188,"patch":{"panels":{"0":{"atUs":109540000,"health":{"api":"Degraded"}}}}},
-          {"atMs":1250,"patch":{"panels":{"0":{"atUs":109790000,"backends":{"3":{"checks":1}}}}}},
-          {"atMs":1375,"patch":{"panels":{"0":{"atUs":110290000,"backends":{"0":{"isUp":true,"checks":0}}}}}},
-          {"atMs":1625,"patch":{"panels":{"0":{"atUs":111290000,"backends":{"2":{"isUp":true,"checks":0}}}}}},
-          {"atMs":1750,"patch":{"panels":{"0":{"atUs":111790000,"backends":{"3":{"isUp":true,"checks":0}}}}}},
+          {"atMs":500,"patch":{"panels":{"0":{"atUs":102790000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":688,"patch":{"panels":{"0":{"atUs":103540000,"components":{"5":{"problem":null}}}}}},
           {
-            "atMs": 2500,
+            "atMs": 2588,
+            "patch": {
+              "panels": {"0":{"atUs":103790000,"components":{"0":{"problem":null},"7":{"problem":null}},"backends":{"0":{"isUp":true,"checks":0}},"verdicts":{"api":"works"}}}
+            }
+          },
+          {"atMs":2838,"patch":{"panels":{"0":{"atUs":104790000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
+          {"atMs":2963,"patch":{"panels":{"0":{"atUs":105290000,"backends":{"2":{"checks":1}}}}}},
+          {"atMs":3088,"patch":{"panels":{"0":{"atUs":105790000,"backends":{"3":{"checks":1}}}}}},
+          {"atMs":3463,"patch":{"panels":{"0":{"atUs":107290000,"backends":{"2":{"isUp":true,"checks":0}}}}}},
+          {
+            "atMs": 3588,
             "patch": {
               "text": "**All 4 etcd members are up.** A quorum needs 3.",
               "speed": 1,
-              "panels": {"0":{"atUs":114790000,"text":"**All 4 etcd members are up.** A quorum needs 3.","health":{"api":"OK"}}}
+              "panels": {"0":{"atUs":107790000,"text":"**All 4 etcd members are up.** A quorum needs 3.","backends":{"3":{"isUp":true,"checks":0}}}}
             }
           }
         ],
         "requests": [
           {"atMs":188,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
           {"atMs":688,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1188,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":1438,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1688,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":2438,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0}
+          {"atMs":2776,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3276,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":3526,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
-        "durationMs": 2750,
+        "durationMs": 3838,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
+          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
+          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"cp-4","atUs":53540000},{"id":"cp-3","atUs":80790000},{"id":"cp-4","atUs":104790000},{"id":"cp-3","atUs":104790000}],
+        "uses": [{"id":"cp-4","atUs":53540000},{"id":"cp-3","atUs":75790000},{"id":"cp-4","atUs":100790000},{"id":"cp-3","atUs":100790000}],
         "runs": [
           {
-            "endUs": 126790000,
+            "endUs": 119790000,
             "record": [
               {
                 "atUs": 27390000,
@@ -539,19 +541,13 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               },
               {"atUs":53540000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-4"}},"isAtPrompt":true},
-              {"atUs":80790000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-3"}},"isAtPrompt":true},
-              {"atUs":104790000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-4"}},"isAtPrompt":true},
+              {"atUs":75790000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-3"}},"isAtPrompt":true},
+              {"atUs":100790000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-4"}},"isAtPrompt":true},
               {
-                "atUs": 104790000,
+                "atUs": 100790000,
                 "input": {"type":"fault","fault":{"kind":"power-on","machine":"cp-3"}},
                 "isAtPrompt": true,
-                "decisions": [
-                  ["etcd-leader#1","cp-2"],
-                  ["backend-picks/cp-4#1","2/461"],
-                  ["backend-picks/cp-3#1","2/404"],
-                  ["lease/kube-scheduler#1","cp-2"],
-                  ["lease/kube-controller-manager#1","cp-2"]
-                ]
+                "decisions": [["etcd-leader#1","cp-2"],["lease/kube-controller-manager#1","cp-1"],["lease/kube-scheduler#1","cp-1"]]
               }
             ],
             "seed": "stacked-4-2;revision=1;generation=9;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/cp-4\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"cidr/worker-2\",\"10.244.5.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-4wnqd\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-5hdfl\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5hdfl\",\"10.244.4.2\"],[\"ip/kube-system/coredns-5f666556b4-4wnqd\",\"10.244.5.2\"],[\"backend-picks/cp-4\",\"1/474\"],[\"backend-picks/cp-1\",\"1/330\"],[\"backend-picks/cp-3\",\"1/305\"],[\"backend-picks/cp-2\",\"1/369\"],[\"backend-picks/worker-1\",\"1/380\"],[\"backend-picks/worker-2\",\"1/377\"]]"

@@ -51,13 +51,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.3.3"}
@@ -175,13 +175,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"off"},
                     {"host":"cp-3","name":"etcd","status":"off"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"unsettled","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.3.3"}
@@ -192,11 +192,10 @@ figure:
               ]
             }
           },
-          {"atMs":667,"patch":{"panels":{"0":{"atUs":56580000,"health":{"api":"Degraded"}}}}},
           {"atMs":1000,"patch":{"panels":{"0":{"atUs":57580000,"backends":{"2":{"checks":1}}}}}},
           {"atMs":2333,"patch":{"panels":{"0":{"atUs":61580000,"backends":{"2":{"checks":2}}}}}},
           {
-            "atMs": 3667,
+            "atMs": 4567,
             "patch": {
               "text": "**Everything still works.** The control plane needs only two of its three nodes.",
               "speed": 1,
@@ -205,7 +204,7 @@ figure:
                   "atUs": 65580000,
                   "text": "**Everything still works.** The control plane needs only two of its three nodes.",
                   "backends": {"2":{"isUp":false,"checks":0}},
-                  "health": {"api":"OK"}
+                  "verdicts": {"api":"works"}
                 }
               }
             }
@@ -227,45 +226,39 @@ figure:
           {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":3333,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
           {"atMs":3333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3667,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":3667,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4667,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":4667,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5667,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":5667,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6667,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":6667,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+          {"atMs":4567,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":4567,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
-        "durationMs": 7167,
+        "durationMs": 4817,
         "loop": [
-          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":4500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":2750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":3750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":7750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":9750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":10750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"cp-3","atUs":54580000}],
         "runs": [
           {
-            "endUs": 80830000,
+            "endUs": 77580000,
             "record": [
               {
                 "atUs": 28380000,
@@ -320,7 +313,7 @@ figure:
               "off": ["cp-3","cp-2","worker-1/pod-2","worker-2/pod-2"],
               "panels": [
                 {
-                  "atUs": 80830000,
+                  "atUs": 77580000,
                   "text": "**You can’t change anything, but the shop still serves.** Your users’ requests never pass through the control plane.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -339,13 +332,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"off"},
                     {"host":"cp-3","name":"etcd","status":"off"}
                   ],
-                  "etcd": {"members":3,"available":1,"hasQuorum":false},
+                  "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"fails","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.3.3"}
@@ -356,44 +349,45 @@ figure:
               ]
             }
           },
-          {"atMs":2000,"patch":{"panels":{"0":{"atUs":82830000,"components":{"2":{"problem":"no leader"}}}}}},
-          {"atMs":3250,"patch":{"panels":{"0":{"atUs":84080000,"components":{"1":{"problem":"not ready"}},"backends":{"0":{"checks":1}}}}}},
-          {"atMs":4000,"patch":{"panels":{"0":{"atUs":84830000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":7250,"patch":{"panels":{"0":{"atUs":88080000,"backends":{"0":{"checks":2}}}}}},
-          {"atMs":8000,"patch":{"panels":{"0":{"atUs":88830000,"backends":{"1":{"checks":2}}}}}},
-          {"atMs":11250,"patch":{"panels":{"0":{"atUs":92080000,"backends":{"0":{"isUp":false,"checks":0}}}}}},
-          {"atMs":12000,"patch":{"panels":{"0":{"atUs":92830000,"components":{"0":{"problem":"no backends"}},"backends":{"1":{"isUp":false,"checks":0}}}}}}
+          {"atMs":1750,"patch":{"panels":{"0":{"atUs":79330000,"components":{"2":{"problem":"no leader"}}}}}},
+          {"atMs":2250,"patch":{"panels":{"0":{"atUs":79830000,"components":{"1":{"problem":"not ready"}}}}}},
+          {"atMs":3250,"patch":{"panels":{"0":{"atUs":80830000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":4500,"patch":{"panels":{"0":{"atUs":82080000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":7250,"patch":{"panels":{"0":{"atUs":84830000,"backends":{"1":{"checks":2}}}}}},
+          {"atMs":8500,"patch":{"panels":{"0":{"atUs":86080000,"backends":{"0":{"checks":2}}}}}},
+          {"atMs":10500,"patch":{"panels":{"0":{"atUs":88080000,"backends":{"0":{"isUp":false,"checks":0}}}}}},
+          {"atMs":11250,"patch":{"panels":{"0":{"atUs":88830000,"components":{"0":{"problem":"no backends"}},"backends":{"1":{"isUp":false,"checks":0}}}}}}
         ],
         "requests": [
-          {"atMs":750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":1750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":2750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":3750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":4750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":5750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":6750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":7750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":8750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":9750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":10750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
-          {"atMs":11750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":11750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0}
+          {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":2000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":3000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":4000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":5000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":6000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":7000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":8000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":9000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":10000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"error":"timed out","panel":0},
+          {"atMs":11000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":11000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0}
         ],
-        "durationMs": 12250,
+        "durationMs": 11500,
         "loop": [
           {"atMs":500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
           {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
           {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
           {"atMs":2500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
@@ -411,15 +405,15 @@ figure:
           {"atMs":8500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
           {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
           {"atMs":9500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
           {"atMs":10500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
           {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"cp-3","atUs":54580000},{"id":"cp-2","atUs":80830000}],
+        "uses": [{"id":"cp-3","atUs":54580000},{"id":"cp-2","atUs":77580000}],
         "runs": [
           {
-            "endUs": 104830000,
+            "endUs": 100830000,
             "record": [
               {
                 "atUs": 28380000,
@@ -458,7 +452,7 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               },
               {"atUs":54580000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-3"}},"isAtPrompt":true},
-              {"atUs":80830000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-2"}},"isAtPrompt":true}
+              {"atUs":77580000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-2"}},"isAtPrompt":true}
             ],
             "seed": "stacked-3-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
           }
@@ -469,14 +463,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**The control plane is starting again.** It still has all its data.",
-              "speed": 3.6,
+              "text": "**The control plane is starting again**, so `kubectl` doesn’t work yet. The shop still serves.",
+              "speed": 1.23,
               "isGoalMet": false,
               "off": ["worker-1/pod-2","worker-2/pod-2"],
               "panels": [
                 {
-                  "atUs": 104830000,
-                  "text": "**The control plane is starting again.** It still has all its data.",
+                  "atUs": 100830000,
+                  "text": "**The control plane is starting again**, so `kubectl` doesn’t work yet. The shop still serves.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true},
@@ -494,13 +488,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"stopped"},
                     {"host":"cp-3","name":"etcd","status":"stopped"}
                   ],
-                  "etcd": {"members":3,"available":1,"hasQuorum":false},
+                  "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"fails","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.3.3"}
@@ -512,94 +506,106 @@ figure:
             }
           },
           {
-            "atMs": 69,
-            "patch": {"panels":{"0":{"atUs":105080000,"components":{"3":{"status":"starting"},"4":{"status":"starting"},"5":{"status":"starting"},"6":{"status":"starting"}}}}}
+            "atMs": 202,
+            "patch": {"panels":{"0":{"atUs":101080000,"components":{"3":{"status":"starting"},"4":{"status":"starting"},"5":{"status":"starting"},"6":{"status":"starting"}}}}}
           },
           {
-            "atMs": 278,
+            "atMs": 810,
             "patch": {
               "panels": {
                 "0": {
-                  "atUs": 105830000,
+                  "atUs": 101830000,
                   "components": {"4":{"status":"running","problem":"no leader"},"6":{"status":"running","problem":"no leader"}},
                   "etcd": {"available":3,"hasQuorum":true}
                 }
               }
             }
           },
-          {"atMs":347,"patch":{"panels":{"0":{"atUs":106080000,"components":{"1":{"problem":null},"2":{"problem":null},"4":{"problem":null},"6":{"problem":null}}}}}},
-          {"atMs":417,"patch":{"panels":{"0":{"atUs":106330000,"backends":{"0":{"checks":1}}}}}},
-          {"atMs":486,"patch":{"panels":{"0":{"atUs":106580000,"components":{"5":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":556,"patch":{"panels":{"0":{"atUs":106830000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":834,"patch":{"panels":{"0":{"atUs":107830000,"components":{"5":{"problem":null}}}}}},
-          {"atMs":903,"patch":{"panels":{"0":{"atUs":108080000,"components":{"3":{"problem":null}}}}}},
-          {"atMs":973,"patch":{"panels":{"0":{"atUs":108330000,"components":{"0":{"problem":null}},"backends":{"0":{"isUp":true,"checks":0}}}}}},
-          {"atMs":1042,"patch":{"panels":{"0":{"atUs":108580000,"health":{"api":"Degraded"}}}}},
-          {"atMs":1112,"patch":{"panels":{"0":{"atUs":108830000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":1320,"patch":{"panels":{"0":{"atUs":109580000,"backends":{"2":{"checks":1}}}}}},
-          {"atMs":1668,"patch":{"panels":{"0":{"atUs":110830000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
           {
-            "atMs": 1876,
+            "atMs": 1012,
+            "patch": {
+              "panels": {"0":{"atUs":102080000,"components":{"1":{"problem":null},"2":{"problem":null},"4":{"problem":null},"6":{"problem":null}},"backends":{"0":{"checks":1}}}}
+            }
+          },
+          {"atMs":1417,"patch":{"panels":{"0":{"atUs":102580000,"components":{"5":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":1620,"patch":{"panels":{"0":{"atUs":102830000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":2430,"patch":{"panels":{"0":{"atUs":103830000,"components":{"5":{"problem":null}}}}}},
+          {
+            "atMs": 4127,
+            "patch": {
+              "text": "**Everything works**, while the rest of the control plane starts up.",
+              "speed": 1.84,
+              "panels": {
+                "0": {
+                  "atUs": 104080000,
+                  "text": "**Everything works**, while the rest of the control plane starts up.",
+                  "components": {"0":{"problem":null},"3":{"problem":null}},
+                  "backends": {"0":{"isUp":true,"checks":0}},
+                  "verdicts": {"api":"works"}
+                }
+              }
+            }
+          },
+          {"atMs":4535,"patch":{"panels":{"0":{"atUs":104830000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":4943,"patch":{"panels":{"0":{"atUs":105580000,"backends":{"2":{"checks":1}}}}}},
+          {"atMs":5623,"patch":{"panels":{"0":{"atUs":106830000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
+          {
+            "atMs": 6031,
             "patch": {
               "text": "**Everything works again.** Now try a worker’s switch, or delete one of the shop’s pods.",
               "speed": 1,
               "panels": {
-                "0": {
-                  "atUs": 111580000,
-                  "text": "**Everything works again.** Now try a worker’s switch, or delete one of the shop’s pods.",
-                  "backends": {"2":{"isUp":true,"checks":0}},
-                  "health": {"api":"OK"}
-                }
+                "0": {"atUs":107580000,"text":"**Everything works again.** Now try a worker’s switch, or delete one of the shop’s pods.","backends":{"2":{"isUp":true,"checks":0}}}
               }
             }
           }
         ],
         "requests": [
-          {"atMs":208,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":208,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":486,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":764,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1042,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":1042,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1598,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":1598,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1876,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":1876,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":2876,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":2876,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3876,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":3876,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":607,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":607,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":1417,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1417,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":2227,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2227,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":4399,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":4399,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4943,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":4943,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5487,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":5487,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6031,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":6031,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
-        "durationMs": 4376,
+        "durationMs": 6281,
         "loop": [
-          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":3500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+          {"atMs":750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":2750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":4750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":5750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":7750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":8750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":9750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":10750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"cp-3","atUs":54580000},{"id":"cp-2","atUs":80830000},{"id":"cp-2","atUs":104830000},{"id":"cp-3","atUs":104830000}],
+        "uses": [{"id":"cp-3","atUs":54580000},{"id":"cp-2","atUs":77580000},{"id":"cp-2","atUs":100830000},{"id":"cp-3","atUs":100830000}],
         "runs": [
           {
-            "endUs": 125830000,
+            "endUs": 119580000,
             "record": [
               {
                 "atUs": 28380000,
@@ -638,13 +644,13 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               },
               {"atUs":54580000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-3"}},"isAtPrompt":true},
-              {"atUs":80830000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-2"}},"isAtPrompt":true},
-              {"atUs":104830000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-2"}},"isAtPrompt":true},
+              {"atUs":77580000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-2"}},"isAtPrompt":true},
+              {"atUs":100830000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-2"}},"isAtPrompt":true},
               {
-                "atUs": 104830000,
+                "atUs": 100830000,
                 "input": {"type":"fault","fault":{"kind":"power-on","machine":"cp-3"}},
                 "isAtPrompt": true,
-                "decisions": [["etcd-leader#1","cp-2"],["lease/kube-controller-manager#1","cp-1"],["lease/kube-scheduler#1","cp-1"]]
+                "decisions": [["etcd-leader#1","cp-2"],["lease/kube-controller-manager#1","cp-1"],["backend-picks/cp-2#1","2/356"],["backend-picks/cp-3#1","2/429"]]
               }
             ],
             "seed": "stacked-3-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"

@@ -31,9 +31,9 @@ figure:
                     {"host":"worker-1","name":"kube-proxy","status":"running"},
                     {"host":"worker-2","name":"kube-proxy","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -131,9 +131,9 @@ figure:
                     {"host":"worker-1","name":"kube-proxy","status":"frozen"},
                     {"host":"worker-2","name":"kube-proxy","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -213,14 +213,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**Some requests go to a deleted pod**, because nothing updates worker-1’s rules.",
+              "text": "**Requests go to a deleted pod**, because nothing updates worker-1’s rules.",
               "speed": 1,
               "isGoalMet": true,
               "off": ["proxy","replace"],
               "panels": [
                 {
                   "atUs": 64680000,
-                  "text": "**Some requests go to a deleted pod**, because nothing updates worker-1’s rules.",
+                  "text": "**Requests go to a deleted pod**, because nothing updates worker-1’s rules.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true},
@@ -232,9 +232,9 @@ figure:
                     {"host":"worker-1","name":"kube-proxy","status":"frozen"},
                     {"host":"worker-2","name":"kube-proxy","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"Degraded"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Completed","isReady":false,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
@@ -324,14 +324,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.",
-              "speed": 1,
+              "text": "**kube-proxy keeps worker-1’s rules up to date**, and the kernel follows them.",
+              "speed": 0.46,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
                   "atUs": 77680000,
-                  "text": "**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.",
+                  "text": "**kube-proxy keeps worker-1’s rules up to date**, and the kernel follows them.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true},
@@ -343,9 +343,9 @@ figure:
                     {"host":"worker-1","name":"kube-proxy","status":"running"},
                     {"host":"worker-2","name":"kube-proxy","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":true,"node":"worker-2","ip":"10.244.1.3"}
@@ -356,10 +356,17 @@ figure:
               ]
             }
           },
-          {"atMs":1000,"patch":{"panels":{"0":{"atUs":78680000,"rules":["10.244.2.2","10.244.1.3"]}}}}
+          {
+            "atMs": 2184,
+            "patch": {
+              "text": "**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.",
+              "speed": 1,
+              "panels": {"0":{"atUs":78680000,"text":"**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.","rules":["10.244.2.2","10.244.1.3"]}}
+            }
+          }
         ],
-        "requests": [{"atMs":950,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}],
-        "durationMs": 1250,
+        "requests": [{"atMs":2072,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}],
+        "durationMs": 2434,
         "loop": [
           {"atMs":700,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1700,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.3"],"panel":0},

@@ -32,9 +32,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -135,9 +135,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"stopped"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -287,9 +287,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":false,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2","evictionUs":405351595}

@@ -34,9 +34,9 @@ figure:
                     {"host":"worker-2","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"containerd","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -137,9 +137,9 @@ figure:
                     {"host":"worker-2","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"containerd","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"Degraded"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -150,9 +150,9 @@ figure:
               ]
             }
           },
-          {"atMs":1250,"patch":{"panels":{"0":{"atUs":53130000,"health":{"app":"OK"},"pods":{"1":{"status":"Error","isReady":false}},"rules":["10.244.2.2"]}}}},
+          {"atMs":1900,"patch":{"panels":{"0":{"atUs":53130000,"verdicts":{"app":"works"},"pods":{"1":{"status":"Error","isReady":false}},"rules":["10.244.2.2"]}}}},
           {
-            "atMs": 3125,
+            "atMs": 3775,
             "patch": {
               "text": "**The kubelet restarted it.** It had the runtime start a new container in the same pod.",
               "speed": 1,
@@ -171,9 +171,9 @@ figure:
         ],
         "requests": [
           {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"connection refused","panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
+          {"atMs":3150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
         ],
-        "durationMs": 3375,
+        "durationMs": 4025,
         "loop": [
           {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},

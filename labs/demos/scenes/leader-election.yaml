@@ -33,9 +33,9 @@ figure:
                     {"host":"cp-2","name":"kube-scheduler","status":"running","role":"leader"},
                     {"host":"cp-3","name":"kube-scheduler","status":"running","role":"standby"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [],
-                  "health": {},
+                  "verdicts": {},
                   "lease": {"holder":"cp-2"}
                 }
               ]
@@ -91,20 +91,20 @@ figure:
                     {"name":"worker-2","role":"worker","isOn":true}
                   ],
                   "components": [
-                    {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","leaseExpiryUs":64743740},
+                    {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","isLeaseUnread":true},
                     {"host":"cp-2","name":"kube-scheduler","status":"off"},
                     {"host":"cp-3","name":"kube-scheduler","status":"running","role":"standby","leaseExpiryUs":65670784}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [],
-                  "health": {},
-                  "lease": {"holder":"cp-2","expiryUs":64743740}
+                  "verdicts": {},
+                  "lease": {"holder":"cp-2","expiryUs":65355993}
                 }
               ]
             }
           },
           {"atMs":500,"patch":{"panels":{"0":{"atUs":52930000}}}},
-          {"atMs":583,"patch":{"panels":{"0":{"atUs":53180000,"components":{"0":{"leaseExpiryUs":68175759}},"lease":{"expiryUs":65670784}}}}},
+          {"atMs":583,"patch":{"panels":{"0":{"atUs":53180000,"components":{"0":{"isLeaseUnread":null,"leaseExpiryUs":68175759}}}}}},
           {"atMs":1083,"patch":{"panels":{"0":{"atUs":54680000}}}},
           {"atMs":1583,"patch":{"panels":{"0":{"atUs":56180000}}}},
           {"atMs":2083,"patch":{"panels":{"0":{"atUs":57680000}}}},
@@ -188,9 +188,9 @@ figure:
                     {"host":"cp-2","name":"kube-scheduler","status":"stopped"},
                     {"host":"cp-3","name":"kube-scheduler","status":"running","role":"leader"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [],
-                  "health": {},
+                  "verdicts": {},
                   "lease": {"holder":"cp-3"}
                 }
               ]

@@ -39,20 +39,20 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.3.3"}
                   ],
                   "rules": ["10.244.4.3","10.244.3.3"],
                   "wantedPods": 2,
-                  "strip": {"monitor":"app","fromUs":41580000,"marks":[],"changes":[{"atUs":31580000,"level":"up"}]}
+                  "strip": {"monitor":"app","fromUs":41580000,"marks":[],"changes":[{"atUs":0,"level":"up"}]}
                 }
               ]
             }
@@ -168,21 +168,16 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"fails","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.3.3"}
                   ],
                   "rules": ["10.244.4.3","10.244.3.3"],
                   "wantedPods": 2,
-                  "strip": {
-                    "monitor": "app",
-                    "fromUs": 41580000,
-                    "marks": [{"atUs":54580000,"kind":"fault","label":"haproxy off","text":"HAProxy: off"}],
-                    "changes": [{"atUs":31580000,"level":"up"}]
-                  }
+                  "strip": {"monitor":"app","fromUs":41580000,"marks":[{"atUs":54580000,"kind":"fault","label":"haproxy off","text":"HAProxy: off"}],"changes":[{"atUs":0,"level":"up"}]}
                 }
               ]
             }
@@ -364,13 +359,13 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":2,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":2,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":2,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":false,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.3","evictionUs":414003178},
                     {"name":"shop","status":"Running","isReady":false,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.3.3","evictionUs":404003181}
@@ -381,7 +376,7 @@ figure:
                     "monitor": "app",
                     "fromUs": 41580000,
                     "marks": [{"atUs":54580000,"kind":"fault","label":"haproxy off","text":"HAProxy: off"},{"atUs":131580000,"kind":"fault","label":"haproxy on","text":"HAProxy: on"}],
-                    "changes": [{"atUs":31580000,"level":"up"}]
+                    "changes": [{"atUs":0,"level":"up"}]
                   }
                 }
               ]
@@ -397,38 +392,43 @@ figure:
           {"atMs":1563,"patch":{"panels":{"0":{"atUs":137830000,"hosts":{"4":{"isNotReady":null}}}}}},
           {"atMs":1875,"patch":{"panels":{"0":{"atUs":139080000,"pods":{"0":{"evictionUs":null},"1":{"evictionUs":null}}}}}},
           {"atMs":2313,"patch":{"panels":{"0":{"atUs":140830000,"rules":["10.244.4.3"]}}}},
-          {"atMs":2563,"patch":{"panels":{"0":{"atUs":141830000,"rules":[]}}}},
           {
-            "atMs": 2750,
-            "patch": {"panels":{"0":{"atUs":142580000,"health":{"app":"Down"},"strip":{"changes":[{"atUs":31580000,"level":"up"},{"atUs":142580000,"level":"down"}]}}}}
+            "atMs": 2563,
+            "patch": {"panels":{"0":{"atUs":141830000,"verdicts":{"app":"fails"},"rules":[],"strip":{"changes":[{"atUs":0,"level":"up"},{"atUs":141830000,"level":"down"}]}}}}
           },
-          {"atMs":3250,"patch":{"panels":{"0":{"atUs":144580000}}}},
-          {"atMs":3750,"patch":{"panels":{"0":{"atUs":146580000}}}},
-          {"atMs":4250,"patch":{"panels":{"0":{"atUs":148580000}}}},
-          {"atMs":4750,"patch":{"panels":{"0":{"atUs":150580000}}}},
-          {"atMs":5250,"patch":{"panels":{"0":{"atUs":152580000}}}},
-          {"atMs":5750,"patch":{"panels":{"0":{"atUs":154580000}}}},
-          {"atMs":6250,"patch":{"panels":{"0":{"atUs":156580000}}}},
-          {"atMs":6750,"patch":{"panels":{"0":{"atUs":158580000}}}},
-          {"atMs":7125,"patch":{"panels":{"0":{"atUs":160080000,"pods":{"0":{"isReady":true}},"rules":["10.244.4.3"]}}}},
+          {"atMs":3063,"patch":{"panels":{"0":{"atUs":143830000}}}},
+          {"atMs":3563,"patch":{"panels":{"0":{"atUs":145830000}}}},
+          {"atMs":4063,"patch":{"panels":{"0":{"atUs":147830000}}}},
+          {"atMs":4563,"patch":{"panels":{"0":{"atUs":149830000}}}},
+          {"atMs":5063,"patch":{"panels":{"0":{"atUs":151830000}}}},
+          {"atMs":5563,"patch":{"panels":{"0":{"atUs":153830000}}}},
+          {"atMs":6063,"patch":{"panels":{"0":{"atUs":155830000}}}},
+          {"atMs":6563,"patch":{"panels":{"0":{"atUs":157830000}}}},
+          {"atMs":7063,"patch":{"panels":{"0":{"atUs":159830000}}}},
           {
-            "atMs": 7250,
+            "atMs": 8650,
             "patch": {
               "panels": {
-                "0": {"atUs":160580000,"health":{"app":"OK"},"strip":{"changes":[{"atUs":31580000,"level":"up"},{"atUs":142580000,"level":"down"},{"atUs":160580000,"level":"up"}]}}
+                "0": {
+                  "atUs": 160080000,
+                  "verdicts": {"app":"works"},
+                  "pods": {"0":{"isReady":true}},
+                  "rules": ["10.244.4.3"],
+                  "strip": {"changes":[{"atUs":0,"level":"up"},{"atUs":141830000,"level":"down"},{"atUs":160080000,"level":"up"}]}
+                }
               }
             }
           },
-          {"atMs":7750,"patch":{"panels":{"0":{"atUs":162580000}}}},
-          {"atMs":8250,"patch":{"panels":{"0":{"atUs":164580000}}}},
-          {"atMs":8750,"patch":{"panels":{"0":{"atUs":166580000}}}},
-          {"atMs":9250,"patch":{"panels":{"0":{"atUs":168580000}}}},
-          {"atMs":9750,"patch":{"panels":{"0":{"atUs":170580000}}}},
-          {"atMs":10250,"patch":{"panels":{"0":{"atUs":172580000}}}},
-          {"atMs":10750,"patch":{"panels":{"0":{"atUs":174580000}}}},
-          {"atMs":11250,"patch":{"panels":{"0":{"atUs":176580000}}}},
+          {"atMs":9150,"patch":{"panels":{"0":{"atUs":162080000}}}},
+          {"atMs":9650,"patch":{"panels":{"0":{"atUs":164080000}}}},
+          {"atMs":10150,"patch":{"panels":{"0":{"atUs":166080000}}}},
+          {"atMs":10650,"patch":{"panels":{"0":{"atUs":168080000}}}},
+          {"atMs":11150,"patch":{"panels":{"0":{"atUs":170080000}}}},
+          {"atMs":11650,"patch":{"panels":{"0":{"atUs":172080000}}}},
+          {"atMs":12150,"patch":{"panels":{"0":{"atUs":174080000}}}},
+          {"atMs":12650,"patch":{"panels":{"0":{"atUs":176080000}}}},
           {
-            "atMs": 11500,
+            "atMs": 13025,
             "patch": {
               "text": "**`kubectl` and the workers reach the API servers through HAProxy.**",
               "speed": 1,
@@ -481,31 +481,31 @@ figure:
           {"atMs":6750,"kind":"app","hops":["users","worker-1/rules","pod/10.0.0.31"],"error":"connection refused","panel":0},
           {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":7750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":8069,"kind":"heartbeat","hops":["worker-2/kubelet","lb/haproxy","cp-3/kube-apiserver"],"panel":0},
-          {"atMs":8250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":8250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":9033,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-2/kube-apiserver"],"panel":0},
-          {"atMs":9250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":9750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":10250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":10599,"kind":"heartbeat","hops":["worker-2/kubelet","lb/haproxy","cp-3/kube-apiserver"],"panel":0},
-          {"atMs":10750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":11000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":11250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":11250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":11500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":11500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":11656,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-2/kube-apiserver"],"panel":0}
+          {"atMs":8775,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":9275,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":9525,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":9594,"kind":"heartbeat","hops":["worker-2/kubelet","lb/haproxy","cp-3/kube-apiserver"],"panel":0},
+          {"atMs":9775,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":9775,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":10025,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":10275,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":10558,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-2/kube-apiserver"],"panel":0},
+          {"atMs":10775,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":11025,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":11275,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":11275,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":11525,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":11775,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":12124,"kind":"heartbeat","hops":["worker-2/kubelet","lb/haproxy","cp-3/kube-apiserver"],"panel":0},
+          {"atMs":12275,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":12525,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":12775,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":12775,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":13025,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":13025,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":13181,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-2/kube-apiserver"],"panel":0}
         ],
-        "durationMs": 11750,
+        "durationMs": 13275,
         "loop": [
           {"atMs":750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
           {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},

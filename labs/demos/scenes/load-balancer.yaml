@@ -34,14 +34,14 @@ figure:
                     {"host":"cp-2","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"kube-apiserver","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
-                  "strip": {"monitor":"api","fromUs":41580000,"marks":[],"changes":[{"atUs":31580000,"level":"up"}]}
+                  "verdicts": {"api":"works","app":"works"},
+                  "strip": {"monitor":"api","fromUs":41580000,"marks":[],"changes":[{"atUs":0,"level":"up"}]}
                 }
               ]
             }
@@ -136,18 +136,18 @@ figure:
                     {"host":"cp-2","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"kube-apiserver","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Degraded","app":"OK"},
+                  "verdicts": {"api":"unsettled","app":"works"},
                   "strip": {
                     "monitor": "api",
                     "fromUs": 41580000,
                     "marks": [{"atUs":54580000,"kind":"fault","label":"cp-1 off","text":"Power of cp-1: off"}],
-                    "changes": [{"atUs":31580000,"level":"up"},{"atUs":54580000,"level":"partial"}]
+                    "changes": [{"atUs":0,"level":"up"},{"atUs":54580000,"level":"partial"}]
                   }
                 }
               ]
@@ -163,13 +163,9 @@ figure:
           {"atMs":3750,"patch":{"panels":{"0":{"atUs":62080000,"backends":{"0":{"checks":2}}}}}},
           {"atMs":4250,"patch":{"panels":{"0":{"atUs":63080000}}}},
           {"atMs":4750,"patch":{"panels":{"0":{"atUs":64080000}}}},
+          {"atMs":5250,"patch":{"panels":{"0":{"atUs":65080000}}}},
           {
-            "atMs": 5000,
-            "patch": {"panels":{"0":{"atUs":64580000,"strip":{"changes":[{"atUs":31580000,"level":"up"},{"atUs":54580000,"level":"partial"},{"atUs":64580000,"level":"up"}]}}}}
-          },
-          {"atMs":5500,"patch":{"panels":{"0":{"atUs":65580000}}}},
-          {
-            "atMs": 5750,
+            "atMs": 6400,
             "patch": {
               "text": "**The other two API servers take over.** After three failed health checks, the load balancer stops using cp-1.",
               "speed": 1,
@@ -179,18 +175,12 @@ figure:
                   "atUs": 66080000,
                   "text": "**The other two API servers take over.** After three failed health checks, the load balancer stops using cp-1.",
                   "backends": {"0":{"isUp":false,"checks":0}},
-                  "health": {"api":"OK"}
+                  "verdicts": {"api":"works"},
+                  "strip": {"changes":[{"atUs":0,"level":"up"},{"atUs":54580000,"level":"partial"},{"atUs":66080000,"level":"up"}]}
                 }
               }
             }
-          },
-          {"atMs":6250,"patch":{"panels":{"0":{"atUs":66580000}}}},
-          {"atMs":6750,"patch":{"panels":{"0":{"atUs":67080000}}}},
-          {"atMs":7250,"patch":{"panels":{"0":{"atUs":67580000}}}},
-          {"atMs":7750,"patch":{"panels":{"0":{"atUs":68080000}}}},
-          {"atMs":8250,"patch":{"panels":{"0":{"atUs":68580000}}}},
-          {"atMs":8750,"patch":{"panels":{"0":{"atUs":69080000}}}},
-          {"atMs":9250,"patch":{"panels":{"0":{"atUs":69580000}}}}
+          }
         ],
         "requests": [
           {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
@@ -204,31 +194,27 @@ figure:
           {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+        ],
+        "durationMs": 6650,
+        "loop": [
+          {"atMs":250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":2250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":3250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":4250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":6250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":7250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":8250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":9250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
-        ],
-        "durationMs": 9750,
-        "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":8250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":9250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":10250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"cp-1","atUs":54580000}],
         "runs": [
           {
-            "endUs": 81830000,
+            "endUs": 78080000,
             "record": [
               {
                 "atUs": 28380000,
@@ -283,7 +269,7 @@ figure:
               "off": [],
               "panels": [
                 {
-                  "atUs": 81830000,
+                  "atUs": 78080000,
                   "text": "**cp-1 is starting.** It gets no requests until it passes its health checks.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -299,48 +285,48 @@ figure:
                     {"host":"cp-2","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"kube-apiserver","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "strip": {
                     "monitor": "api",
                     "fromUs": 41580000,
-                    "marks": [{"atUs":54580000,"kind":"fault","label":"cp-1 off","text":"Power of cp-1: off"},{"atUs":81830000,"kind":"fault","label":"cp-1 on","text":"Power of cp-1: on"}],
-                    "changes": [{"atUs":31580000,"level":"up"},{"atUs":54580000,"level":"partial"},{"atUs":64580000,"level":"up"}]
+                    "marks": [{"atUs":54580000,"kind":"fault","label":"cp-1 off","text":"Power of cp-1: off"},{"atUs":78080000,"kind":"fault","label":"cp-1 on","text":"Power of cp-1: on"}],
+                    "changes": [{"atUs":0,"level":"up"},{"atUs":54580000,"level":"partial"},{"atUs":66080000,"level":"up"}]
                   }
                 }
               ]
             }
           },
-          {"atMs":125,"patch":{"panels":{"0":{"atUs":82080000,"components":{"1":{"status":"starting"}}}}}},
-          {"atMs":375,"patch":{"panels":{"0":{"atUs":82580000,"etcd":{"available":3}}}}},
-          {"atMs":750,"patch":{"panels":{"0":{"atUs":83330000,"components":{"1":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":1250,"patch":{"panels":{"0":{"atUs":84330000,"components":{"1":{"problem":null}}}}}},
-          {"atMs":1750,"patch":{"panels":{"0":{"atUs":85330000}}}},
-          {"atMs":2125,"patch":{"panels":{"0":{"atUs":86080000,"backends":{"0":{"checks":1}}}}}},
-          {"atMs":2625,"patch":{"panels":{"0":{"atUs":87080000}}}},
+          {"atMs":125,"patch":{"panels":{"0":{"atUs":78330000,"components":{"1":{"status":"starting"}}}}}},
+          {"atMs":375,"patch":{"panels":{"0":{"atUs":78830000,"etcd":{"available":3}}}}},
+          {"atMs":750,"patch":{"panels":{"0":{"atUs":79580000,"components":{"1":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":1250,"patch":{"panels":{"0":{"atUs":80580000,"components":{"1":{"problem":null}}}}}},
+          {"atMs":1750,"patch":{"panels":{"0":{"atUs":81580000}}}},
+          {"atMs":2000,"patch":{"panels":{"0":{"atUs":82080000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":2500,"patch":{"panels":{"0":{"atUs":83080000}}}},
           {
-            "atMs": 3125,
+            "atMs": 3000,
             "patch": {
               "text": "**All three API servers share the work.** Each dot is a request from `kubectl`.",
               "speed": 1,
-              "panels": {"0":{"atUs":88080000,"text":"**All three API servers share the work.** Each dot is a request from `kubectl`.","backends":{"0":{"isUp":true,"checks":0}}}}
+              "panels": {"0":{"atUs":84080000,"text":"**All three API servers share the work.** Each dot is a request from `kubectl`.","backends":{"0":{"isUp":true,"checks":0}}}}
             }
           }
         ],
         "requests": [
-          {"atMs":375,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":875,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":1375,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1875,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":2375,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":2875,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1250,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":2250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
-        "durationMs": 3375,
+        "durationMs": 3250,
         "loop": [
           {"atMs":250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":1250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
@@ -355,10 +341,10 @@ figure:
           {"atMs":10250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"cp-1","atUs":54580000},{"id":"cp-1","atUs":81830000}],
+        "uses": [{"id":"cp-1","atUs":54580000},{"id":"cp-1","atUs":78080000}],
         "runs": [
           {
-            "endUs": 100080000,
+            "endUs": 96080000,
             "record": [
               {
                 "atUs": 28380000,
@@ -397,7 +383,7 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl rollout status deployment/shop","code":0}]
               },
               {"atUs":54580000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-1"}},"isAtPrompt":true},
-              {"atUs":81830000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-1"}},"isAtPrompt":true,"decisions":[["backend-picks/cp-1#1","2/425"]]}
+              {"atUs":78080000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-1"}},"isAtPrompt":true,"decisions":[["backend-picks/cp-1#1","2/425"]]}
             ],
             "seed": "stacked-3-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
           }

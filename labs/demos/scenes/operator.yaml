@@ -27,9 +27,9 @@ figure:
                     {"name":"worker-2","role":"worker","isOn":true}
                   ],
                   "components": [{"host":"cp-1","name":"kube-apiserver","status":"running"}],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {},
+                  "verdicts": {},
                   "pods": [],
                   "rules": [],
                   "wantedPods": 0,
@@ -152,9 +152,9 @@ figure:
                     {"name":"worker-2","role":"worker","isOn":true}
                   ],
                   "components": [{"host":"cp-1","name":"kube-apiserver","status":"running"}],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {},
+                  "verdicts": {},
                   "pods": [],
                   "rules": [],
                   "wantedPods": 0,
@@ -342,9 +342,9 @@ figure:
                     {"name":"worker-2","role":"worker","isOn":true}
                   ],
                   "components": [{"host":"cp-1","name":"kube-apiserver","status":"running"}],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {},
+                  "verdicts": {},
                   "pods": [
                     {"name":"hello","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":true,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"hello","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":true,"node":"worker-2","ip":"10.244.1.2"}

@@ -33,7 +33,8 @@ figure:
                           {"host":"etcd-3","status":"running","role":"leader","term":2,"committed":8,"cut":[],"cells":[{"state":"committed"}]}
                         ],
                         "voters": 3,
-                        "available": 3
+                        "available": 3,
+                        "needed": 2
                       }
                     ]
                   },
@@ -117,7 +118,8 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 3
+                        "available": 3,
+                        "needed": 2
                       },
                       {
                         "columns": [{"from":1,"to":8,"isEntry":false},{"from":9,"to":9,"isEntry":true,"isSubject":false},{"from":10,"to":8,"isEntry":false}],
@@ -155,45 +157,8 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 2
-                      },
-                      {
-                        "columns": [{"from":1,"to":8,"isEntry":false},{"from":9,"to":9,"isEntry":true,"isSubject":false},{"from":10,"to":8,"isEntry":false}],
-                        "members": [
-                          {
-                            "host": "etcd-1",
-                            "status": "running",
-                            "role": "pre-candidate",
-                            "term": 2,
-                            "committed": 8,
-                            "cut": [],
-                            "cells": [{"state":"committed"},{"state":"absent"},{"state":"absent"}],
-                            "vote": "etcd-3"
-                          },
-                          {
-                            "host": "etcd-2",
-                            "status": "running",
-                            "role": "follower",
-                            "term": 2,
-                            "committed": 8,
-                            "cut": [],
-                            "cells": [{"state":"committed"},{"state":"absent"},{"state":"absent"}],
-                            "vote": "etcd-3"
-                          },
-                          {
-                            "host": "etcd-3",
-                            "status": "off",
-                            "role": "leader",
-                            "term": 2,
-                            "committed": 8,
-                            "cut": [],
-                            "cells": [{"state":"committed"},{"state":"absent"},{"state":"absent"}],
-                            "vote": "etcd-3",
-                            "past": "was the leader"
-                          }
-                        ],
-                        "voters": 3,
-                        "available": 2
+                        "available": 2,
+                        "needed": 2
                       },
                       {
                         "columns": [{"from":1,"to":8,"isEntry":false},{"from":9,"to":9,"isEntry":true,"isSubject":false},{"from":10,"to":8,"isEntry":false}],
@@ -232,6 +197,46 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2
+                      },
+                      {
+                        "columns": [{"from":1,"to":8,"isEntry":false},{"from":9,"to":9,"isEntry":true,"isSubject":false},{"from":10,"to":8,"isEntry":false}],
+                        "members": [
+                          {
+                            "host": "etcd-1",
+                            "status": "running",
+                            "role": "pre-candidate",
+                            "term": 2,
+                            "committed": 8,
+                            "cut": [],
+                            "cells": [{"state":"committed"},{"state":"absent"},{"state":"absent"}],
+                            "vote": "etcd-3"
+                          },
+                          {
+                            "host": "etcd-2",
+                            "status": "running",
+                            "role": "follower",
+                            "term": 2,
+                            "committed": 8,
+                            "cut": [],
+                            "cells": [{"state":"committed"},{"state":"absent"},{"state":"absent"}],
+                            "vote": "etcd-3"
+                          },
+                          {
+                            "host": "etcd-3",
+                            "status": "off",
+                            "role": "leader",
+                            "term": 2,
+                            "committed": 8,
+                            "cut": [],
+                            "cells": [{"state":"committed"},{"state":"absent"},{"state":"absent"}],
+                            "vote": "etcd-3",
+                            "past": "was the leader"
+                          }
+                        ],
+                        "voters": 3,
+                        "available": 2,
+                        "needed": 2,
                         "message": {"from":"etcd-1","to":"etcd-2","label":"pre-vote?"}
                       },
                       {
@@ -261,6 +266,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "message": {"from":"etcd-2","to":"etcd-1","label":"yes"}
                       },
                       {
@@ -299,6 +305,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "message": {"from":"etcd-1","to":"etcd-2","label":"vote?"}
                       },
                       {
@@ -337,6 +344,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "message": {"from":"etcd-2","to":"etcd-1","label":"yes"}
                       },
                       {
@@ -375,6 +383,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "message": {"from":"etcd-1","to":"etcd-2","label":"append"}
                       },
                       {
@@ -412,7 +421,8 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 2
+                        "available": 2,
+                        "needed": 2
                       },
                       {
                         "columns": [{"from":1,"to":8,"isEntry":false},{"from":9,"to":9,"isEntry":true,"isSubject":false},{"from":10,"to":9,"isEntry":false}],
@@ -449,7 +459,8 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 2
+                        "available": 2,
+                        "needed": 2
                       },
                       {
                         "columns": [{"from":1,"to":8,"isEntry":false},{"from":9,"to":9,"isEntry":true,"isSubject":false},{"from":10,"to":9,"isEntry":false}],
@@ -487,6 +498,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "message": {"from":"etcd-2","to":"etcd-1","label":"on disk"}
                       },
                       {
@@ -525,6 +537,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "message": {"from":"etcd-1","to":"etcd-2","label":"commit"}
                       },
                       {
@@ -562,15 +575,21 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 2
+                        "available": 2,
+                        "needed": 2
                       }
                     ]
                   },
                   "frames": [
-                    {"text":"`etcd-3` loses power.","at":1},
-                    {"atUs":4556226,"text":"`etcd-1` hears from no leader before its election timeout, so it asks for pre-votes.","at":2},
-                    {"atUs":4556634,"text":"With `etcd-2`, a majority would vote for `etcd-1`, so `etcd-1` starts term 3, votes for itself and asks for votes.","at":4},
-                    {"atUs":4561127,"text":"`etcd-2`’s vote makes a majority, so `etcd-1` leads term 3, and appends an empty entry to start it.","at":6},
+                    {"event":"fault","text":"`etcd-3` loses power.","at":1},
+                    {"atUs":4556226,"event":"timeout","text":"`etcd-1` hears from no leader before its election timeout, so it asks for pre-votes.","at":2},
+                    {
+                      "atUs": 4556634,
+                      "event": "campaign",
+                      "text": "With `etcd-2`, a majority would vote for `etcd-1`, so `etcd-1` starts term 3, votes for itself and asks for votes.",
+                      "at": 4
+                    },
+                    {"atUs":4561127,"event":"elected","text":"`etcd-2`’s vote makes a majority, so `etcd-1` leads term 3, and appends an empty entry to start it.","at":6},
                     {"text":"`etcd-1` won term 3 with the votes of `etcd-1` and `etcd-2`, so writes continue.","at":12}
                   ]
                 }

@@ -37,7 +37,8 @@ figure:
                           {"host":"etcd-3","status":"running","role":"leader","term":2,"committed":8,"cut":[],"cells":[{"state":"committed"}]}
                         ],
                         "voters": 3,
-                        "available": 3
+                        "available": 3,
+                        "needed": 2
                       }
                     ]
                   },
@@ -122,6 +123,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false}
                       },
                       {
@@ -160,6 +162,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false},
                         "message": {"to":"etcd-3","label":"your write"}
                       },
@@ -199,6 +202,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false}
                       },
                       {
@@ -237,6 +241,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       },
                       {
@@ -275,6 +280,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       },
                       {
@@ -313,6 +319,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false},
                         "message": {"from":"etcd-1","to":"etcd-2","label":"pre-vote?"}
                       },
@@ -350,6 +357,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false},
                         "message": {"from":"etcd-2","to":"etcd-1","label":"yes"}
                       },
@@ -388,6 +396,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false},
                         "message": {"from":"etcd-1","to":"etcd-2","label":"vote?"}
                       },
@@ -426,6 +435,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false},
                         "message": {"from":"etcd-2","to":"etcd-1","label":"yes"}
                       },
@@ -464,6 +474,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false},
                         "message": {"from":"etcd-1","to":"etcd-2","label":"append"}
                       },
@@ -502,6 +513,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       },
                       {
@@ -539,6 +551,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       },
                       {
@@ -576,6 +589,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false},
                         "message": {"from":"etcd-2","to":"etcd-1","label":"on disk"}
                       },
@@ -614,6 +628,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false},
                         "message": {"from":"etcd-1","to":"etcd-2","label":"commit"}
                       },
@@ -653,6 +668,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       },
                       {
@@ -691,6 +707,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       },
                       {
@@ -729,15 +746,16 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       }
                     ]
                   },
                   "frames": [
-                    {"atUs":3350668,"text":"Your write reaches `etcd-3`, the leader.","at":1},
-                    {"atUs":3350668,"text":"The leader appends it as entry 9, sends it to the followers it can reach and starts writing it to disk.","at":2},
-                    {"atUs":4561167,"text":"`etcd-2`’s vote makes a majority, so `etcd-1` leads term 3, and appends an empty entry to start it.","at":8},
-                    {"atUs":5267000,"text":"`etcd-3` hasn’t heard from a majority for an election timeout, so it steps down.","at":14},
+                    {"atUs":3350668,"event":"proposal","text":"Your write reaches `etcd-3`, the leader.","at":1},
+                    {"atUs":3350668,"event":"append","text":"The leader appends it as entry 9, sends it to the followers it can reach and starts writing it to disk.","at":2},
+                    {"atUs":4561167,"event":"elected","text":"`etcd-2`’s vote makes a majority, so `etcd-1` leads term 3, and appends an empty entry to start it.","at":8},
+                    {"atUs":5267000,"event":"step-down","text":"`etcd-3` hasn’t heard from a majority for an election timeout, so it steps down.","at":14},
                     {"text":"Your write is entry 9 on `etcd-3` only, and the new leader, `etcd-1`, has committed another entry there, so it’s lost.","isBad":true,"at":16}
                   ]
                 }
@@ -841,6 +859,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false}
                       },
                       {
@@ -881,6 +900,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false},
                         "message": {"to":"etcd-1","label":"your write"}
                       },
@@ -927,6 +947,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false}
                       },
                       {
@@ -977,6 +998,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false},
                         "message": {"from":"etcd-1","to":"etcd-2","label":"append"}
                       },
@@ -1028,6 +1050,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       },
                       {
@@ -1078,6 +1101,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":2,"isCommitted":false}
                       },
                       {
@@ -1128,6 +1152,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":2,"isCommitted":true},
                         "message": {"from":"etcd-2","to":"etcd-1","label":"on disk"}
                       },
@@ -1179,6 +1204,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":2,"isCommitted":true},
                         "message": {"from":"etcd-1","to":"etcd-2","label":"commit"}
                       },
@@ -1230,13 +1256,14 @@ figure:
                         ],
                         "voters": 3,
                         "available": 2,
+                        "needed": 2,
                         "copies": {"count":2,"isCommitted":true}
                       }
                     ]
                   },
                   "frames": [
-                    {"atUs":9350669,"text":"Your write reaches `etcd-1`, the leader.","at":1},
-                    {"atUs":9350669,"text":"The leader appends it as entry 10, sends it to the followers it can reach and starts writing it to disk.","at":2},
+                    {"atUs":9350669,"event":"proposal","text":"Your write reaches `etcd-1`, the leader.","at":1},
+                    {"atUs":9350669,"event":"append","text":"The leader appends it as entry 10, sends it to the followers it can reach and starts writing it to disk.","at":2},
                     {"text":"Your write is entry 10, committed once 2 of 3 members had it on disk, without waiting for `etcd-3`.","at":8}
                   ]
                 }
@@ -1353,7 +1380,8 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 3
+                        "available": 3,
+                        "needed": 2
                       },
                       {
                         "columns": [
@@ -1402,7 +1430,8 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 3
+                        "available": 3,
+                        "needed": 2
                       },
                       {
                         "columns": [
@@ -1453,6 +1482,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "message": {"from":"etcd-1","to":"etcd-3","label":"heartbeat"}
                       },
                       {
@@ -1509,6 +1539,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "message": {"from":"etcd-1","to":"etcd-3","label":"append"}
                       },
                       {
@@ -1564,7 +1595,8 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 3
+                        "available": 3,
+                        "needed": 2
                       },
                       {
                         "columns": [
@@ -1620,6 +1652,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "message": {"from":"etcd-3","to":"etcd-1","label":"on disk"}
                       },
                       {
@@ -1675,12 +1708,13 @@ figure:
                           }
                         ],
                         "voters": 3,
-                        "available": 3
+                        "available": 3,
+                        "needed": 2
                       }
                     ]
                   },
                   "frames": [
-                    {"atUs":11456442,"text":"`etcd-3` hears from `etcd-1`, the leader of term 3, and follows it.","at":2},
+                    {"atUs":11456442,"event":"follow","text":"`etcd-3` hears from `etcd-1`, the leader of term 3, and follows it.","at":2},
                     {"text":"`etcd-3` stored `color=red` in term 2 without reaching a majority, so the new leader’s log overwrote it.","isBad":true,"at":6}
                   ]
                 }

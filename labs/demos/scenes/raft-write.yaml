@@ -33,7 +33,8 @@ figure:
                           {"host":"etcd-3","status":"running","role":"leader","term":2,"committed":8,"cut":[],"cells":[{"state":"committed"}]}
                         ],
                         "voters": 3,
-                        "available": 3
+                        "available": 3,
+                        "needed": 2
                       }
                     ]
                   },
@@ -91,6 +92,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false}
                       },
                       {
@@ -102,6 +104,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false},
                         "message": {"to":"etcd-3","label":"your write"}
                       },
@@ -122,6 +125,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false}
                       },
                       {
@@ -149,6 +153,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false},
                         "message": {"from":"etcd-3","to":"etcd-1","label":"append"}
                       },
@@ -185,6 +190,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":0,"isCommitted":false},
                         "message": {"from":"etcd-3","to":"etcd-2","label":"append"}
                       },
@@ -221,6 +227,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":1,"isCommitted":false}
                       },
                       {
@@ -256,6 +263,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":2,"isCommitted":false}
                       },
                       {
@@ -291,6 +299,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":3,"isCommitted":false}
                       },
                       {
@@ -326,6 +335,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":3,"isCommitted":true},
                         "message": {"from":"etcd-1","to":"etcd-3","label":"on disk"}
                       },
@@ -362,6 +372,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":3,"isCommitted":true},
                         "message": {"from":"etcd-2","to":"etcd-3","label":"on disk"}
                       },
@@ -398,6 +409,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":3,"isCommitted":true},
                         "message": {"from":"etcd-3","to":"etcd-1","label":"commit"}
                       },
@@ -434,6 +446,7 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":3,"isCommitted":true},
                         "message": {"from":"etcd-3","to":"etcd-2","label":"commit"}
                       },
@@ -470,16 +483,17 @@ figure:
                         ],
                         "voters": 3,
                         "available": 3,
+                        "needed": 2,
                         "copies": {"count":3,"isCommitted":true}
                       }
                     ]
                   },
                   "frames": [
-                    {"atUs":3350668,"text":"Your write reaches `etcd-3`, the leader.","at":1},
-                    {"atUs":3350668,"text":"The leader appends it as entry 9, sends it to the followers it can reach and starts writing it to disk.","at":2},
-                    {"atUs":3352668,"text":"The leader has entry 9 on disk: 1 of 3 confirmed, which isn’t a majority yet.","at":5},
-                    {"atUs":3353106,"text":"`etcd-1` confirms entry 9: 2 of 3 is a majority, so the entry is committed.","at":8},
-                    {"atUs":3353129,"text":"`etcd-2` confirms entry 9, which was already committed without it.","at":9},
+                    {"atUs":3350668,"event":"proposal","text":"Your write reaches `etcd-3`, the leader.","at":1},
+                    {"atUs":3350668,"event":"append","text":"The leader appends it as entry 9, sends it to the followers it can reach and starts writing it to disk.","at":2},
+                    {"atUs":3352668,"event":"confirm","text":"The leader has entry 9 on disk: 1 of 3 confirmed, which isn’t a majority yet.","at":5},
+                    {"atUs":3353106,"event":"commit","text":"`etcd-1` confirms entry 9: 2 of 3 is a majority, so the entry is committed.","at":8},
+                    {"atUs":3353129,"event":"confirm","text":"`etcd-2` confirms entry 9, which was already committed without it.","at":9},
                     {"text":"Your write is entry 9, committed once 2 of 3 members had it on disk.","at":12}
                   ]
                 }

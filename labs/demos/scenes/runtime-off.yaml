@@ -34,9 +34,9 @@ figure:
                     {"host":"worker-2","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"containerd","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -137,9 +137,9 @@ figure:
                     {"host":"worker-2","name":"kubelet","status":"running","problem":"no runtime"},
                     {"host":"worker-2","name":"containerd","status":"stopped"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -262,9 +262,9 @@ figure:
                     {"host":"worker-2","name":"kubelet","status":"running","problem":"no runtime"},
                     {"host":"worker-2","name":"containerd","status":"stopped"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"Degraded"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2","evictionUs":390349531}
@@ -345,14 +345,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**containerd is back**, so the kubelet can have it start a new container.",
-              "speed": 0.86,
+              "text": "**containerd is running**, so the kubelet can have it start a new container.",
+              "speed": 0.82,
               "isGoalMet": false,
               "off": ["crash"],
               "panels": [
                 {
                   "atUs": 114380000,
-                  "text": "**containerd is back**, so the kubelet can have it start a new container.",
+                  "text": "**containerd is running**, so the kubelet can have it start a new container.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true},
@@ -367,9 +367,9 @@ figure:
                     {"host":"worker-2","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"containerd","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"Degraded"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2","evictionUs":390349531}
@@ -380,9 +380,9 @@ figure:
               ]
             }
           },
-          {"atMs":877,"patch":{"panels":{"0":{"atUs":115130000,"health":{"app":"OK"},"pods":{"1":{"status":"Error","isReady":false}},"rules":["10.244.2.2"]}}}},
+          {"atMs":913,"patch":{"panels":{"0":{"atUs":115130000,"verdicts":{"app":"works"},"pods":{"1":{"status":"Error","isReady":false}},"rules":["10.244.2.2"]}}}},
           {
-            "atMs": 2045,
+            "atMs": 2129,
             "patch": {
               "text": "**The container is running**, and the kubelet is about to report that.",
               "speed": 2.17,
@@ -398,27 +398,27 @@ figure:
             }
           },
           {
-            "atMs": 4005,
+            "atMs": 4089,
             "patch": {
               "text": "**containerd is up**, and the container is running.",
               "speed": 1,
               "panels": {"0":{"atUs":120380000,"text":"**containerd is up**, and the container is running.","hosts":{"3":{"isNotReady":null}}}}
             }
           },
-          {"atMs":9005,"patch":{"panels":{"0":{"atUs":125380000,"pods":{"1":{"evictionUs":null}}}}}}
+          {"atMs":9089,"patch":{"panels":{"0":{"atUs":125380000,"pods":{"1":{"evictionUs":null}}}}}}
         ],
         "requests": [
-          {"atMs":292,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":1461,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":2276,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":2737,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":4255,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":5255,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":6255,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7255,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":8255,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
+          {"atMs":304,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":1521,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":2360,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":2821,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":4339,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":5339,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":6339,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":7339,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":8339,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
         ],
-        "durationMs": 9255,
+        "durationMs": 9339,
         "loop": [
           {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},

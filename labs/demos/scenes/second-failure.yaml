@@ -32,9 +32,9 @@ figure:
                     {"host":"cp-1","name":"kube-controller-manager","status":"off"},
                     {"host":"cp-1","name":"kube-scheduler","status":"off"}
                   ],
-                  "etcd": {"members":1,"available":0,"hasQuorum":false},
+                  "etcd": {"members":1,"available":0,"needed":1,"hasQuorum":false},
                   "backends": [],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"fails","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -148,9 +148,9 @@ figure:
                     {"host":"cp-1","name":"kube-controller-manager","status":"off"},
                     {"host":"cp-1","name":"kube-scheduler","status":"off"}
                   ],
-                  "etcd": {"members":1,"available":0,"hasQuorum":false},
+                  "etcd": {"members":1,"available":0,"needed":1,"hasQuorum":false},
                   "backends": [],
-                  "health": {"api":"Down","app":"Degraded"},
+                  "verdicts": {"api":"fails","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -265,9 +265,9 @@ figure:
                     {"host":"cp-1","name":"kube-controller-manager","status":"stopped"},
                     {"host":"cp-1","name":"kube-scheduler","status":"stopped"}
                   ],
-                  "etcd": {"members":1,"available":0,"hasQuorum":false},
+                  "etcd": {"members":1,"available":0,"needed":1,"hasQuorum":false},
                   "backends": [],
-                  "health": {"api":"Down","app":"Degraded"},
+                  "verdicts": {"api":"fails","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -289,28 +289,33 @@ figure:
           {"atMs":938,"patch":{"panels":{"0":{"atUs":68380000,"components":{"2":{"leaseExpiryUs":83235431}}}}}},
           {"atMs":1063,"patch":{"panels":{"0":{"atUs":68880000,"components":{"3":{"leaseExpiryUs":83670809}}}}}},
           {"atMs":1125,"patch":{"panels":{"0":{"atUs":69130000,"components":{"0":{"problem":null}}}}}},
-          {"atMs":2000,"patch":{"panels":{"0":{"atUs":72630000,"health":{"api":"Degraded"}}}}},
           {
-            "atMs": 3313,
+            "atMs": 3400,
             "patch": {
               "text": "**The control plane is up**, and needs up to a minute to catch up with worker-2.",
               "speed": 10,
-              "panels": {"0":{"atUs":77880000,"text":"**The control plane is up**, and needs up to a minute to catch up with worker-2."}}
+              "panels": {"0":{"atUs":72130000,"text":"**The control plane is up**, and needs up to a minute to catch up with worker-2.","verdicts":{"api":"works"}}}
             }
           },
-          {"atMs":3413,"patch":{"panels":{"0":{"atUs":78880000,"health":{"api":"OK"}}}}},
-          {"atMs":3988,"patch":{"panels":{"0":{"atUs":84630000,"components":{"2":{"role":"leader","leaseExpiryUs":null}}}}}},
-          {"atMs":4038,"patch":{"panels":{"0":{"atUs":85130000,"components":{"3":{"role":"leader","leaseExpiryUs":null}}}}}},
-          {"atMs":9488,"patch":{"panels":{"0":{"atUs":139630000,"health":{"app":"OK"},"pods":{"1":{"isReady":false}},"rules":["10.244.2.2"]}}}},
-          {"atMs":9513,"patch":{"panels":{"0":{"atUs":139880000,"pods":{"1":{"evictionUs":439688150}}}}}},
+          {"atMs":4650,"patch":{"panels":{"0":{"atUs":84630000,"components":{"2":{"role":"leader","leaseExpiryUs":null}}}}}},
+          {"atMs":4700,"patch":{"panels":{"0":{"atUs":85130000,"components":{"3":{"role":"leader","leaseExpiryUs":null}}}}}},
           {
-            "atMs": 10213,
+            "atMs": 11550,
             "patch": {
               "text": "**The control plane noticed the dead node**, and took its pod out of rotation.",
               "speed": 1,
-              "panels": {"0":{"atUs":146880000,"text":"**The control plane noticed the dead node**, and took its pod out of rotation."}}
+              "panels": {
+                "0": {
+                  "atUs": 139630000,
+                  "text": "**The control plane noticed the dead node**, and took its pod out of rotation.",
+                  "verdicts": {"app":"works"},
+                  "pods": {"1":{"isReady":false}},
+                  "rules": ["10.244.2.2"]
+                }
+              }
             }
-          }
+          },
+          {"atMs":11800,"patch":{"panels":{"0":{"atUs":139880000,"pods":{"1":{"evictionUs":439688150}}}}}}
         ],
         "requests": [
           {"atMs":0,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
@@ -321,42 +326,38 @@ figure:
           {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
           {"atMs":1250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":2000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":2750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":3588,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3988,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":4088,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4488,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":4588,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5088,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5188,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":5388,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":5588,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5888,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":6088,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6388,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":6588,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7088,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7188,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":7288,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7588,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7788,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":8088,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8488,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8588,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8988,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":9088,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":9388,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9588,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":9888,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10088,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":3450,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":3950,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3950,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
+          {"atMs":4450,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
+          {"atMs":4950,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":5450,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5850,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
+          {"atMs":5950,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6050,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":6450,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6550,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
+          {"atMs":6950,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7050,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
+          {"atMs":7450,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7850,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
+          {"atMs":7950,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":7950,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8450,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8450,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
+          {"atMs":8950,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":9150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":9450,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":9650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
+          {"atMs":9950,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":10050,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":11550,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":11550,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
-        "durationMs": 10463,
+        "durationMs": 12050,
         "loop": [
           {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
@@ -385,7 +386,7 @@ figure:
         "uses": [{"id":"worker-2","atUs":52630000},{"id":"cp-1","atUs":64630000}],
         "runs": [
           {
-            "endUs": 158880000,
+            "endUs": 151880000,
             "record": [
               {
                 "atUs": 26280000,

@@ -33,9 +33,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -43,7 +43,7 @@ figure:
                   "rules": ["10.244.2.2","10.244.1.2"],
                   "wantedPods": 2,
                   "milestones": [{"label":"Node is NotReady"},{"label":"Pod is evicted"},{"label":"New pod is ready"}],
-                  "strip": {"monitor":"app","fromUs":39580000,"marks":[],"changes":[{"atUs":29580000,"level":"up"}]}
+                  "strip": {"monitor":"app","fromUs":39580000,"marks":[],"changes":[{"atUs":0,"level":"up"}]}
                 }
               ]
             }
@@ -139,9 +139,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"off"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"Degraded"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -153,7 +153,7 @@ figure:
                     "monitor": "app",
                     "fromUs": 39580000,
                     "marks": [{"atUs":52580000,"kind":"fault","label":"worker-2 off","text":"Power of worker-2: off"}],
-                    "changes": [{"atUs":29580000,"level":"up"},{"atUs":52580000,"level":"partial"}]
+                    "changes": [{"atUs":0,"level":"up"},{"atUs":52580000,"level":"partial"}]
                   }
                 }
               ]
@@ -173,7 +173,7 @@ figure:
           {"atMs":5750,"patch":{"panels":{"0":{"atUs":98580000}}}},
           {"atMs":6250,"patch":{"panels":{"0":{"atUs":102580000}}}},
           {
-            "atMs": 6594,
+            "atMs": 8025,
             "patch": {
               "text": "**worker-2 is NotReady.** Kubernetes waits 30 seconds in case it returns.",
               "speed": 6,
@@ -182,7 +182,7 @@ figure:
                   "atUs": 105330000,
                   "text": "**worker-2 is NotReady.** Kubernetes waits 30 seconds in case it returns.",
                   "hosts": {"3":{"isNotReady":true}},
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": {"1":{"isReady":false}},
                   "rules": ["10.244.2.2"],
                   "milestones": {"0":{"seconds":52}},
@@ -190,35 +190,25 @@ figure:
                     "marks": [
                       {"atUs":52580000,"kind":"fault","label":"worker-2 off","text":"Power of worker-2: off"},
                       {"atUs":105330000,"kind":"event","label":"Node is NotReady","text":"Node is NotReady"}
-                    ]
+                    ],
+                    "changes": [{"atUs":0,"level":"up"},{"atUs":52580000,"level":"partial"},{"atUs":105330000,"level":"up"}]
                   }
                 }
               }
             }
           },
+          {"atMs":8066,"patch":{"panels":{"0":{"atUs":105580000,"pods":{"1":{"evictionUs":135351593}}}}}},
+          {"atMs":8566,"patch":{"panels":{"0":{"atUs":108580000}}}},
+          {"atMs":9066,"patch":{"panels":{"0":{"atUs":111580000}}}},
+          {"atMs":9566,"patch":{"panels":{"0":{"atUs":114580000}}}},
+          {"atMs":10066,"patch":{"panels":{"0":{"atUs":117580000}}}},
+          {"atMs":10566,"patch":{"panels":{"0":{"atUs":120580000}}}},
+          {"atMs":11066,"patch":{"panels":{"0":{"atUs":123580000}}}},
+          {"atMs":11566,"patch":{"panels":{"0":{"atUs":126580000}}}},
+          {"atMs":12066,"patch":{"panels":{"0":{"atUs":129580000}}}},
+          {"atMs":12566,"patch":{"panels":{"0":{"atUs":132580000}}}},
           {
-            "atMs": 6635,
-            "patch": {
-              "panels": {
-                "0": {
-                  "atUs": 105580000,
-                  "pods": {"1":{"evictionUs":135351593}},
-                  "strip": {"changes":[{"atUs":29580000,"level":"up"},{"atUs":52580000,"level":"partial"},{"atUs":105580000,"level":"up"}]}
-                }
-              }
-            }
-          },
-          {"atMs":7135,"patch":{"panels":{"0":{"atUs":108580000}}}},
-          {"atMs":7635,"patch":{"panels":{"0":{"atUs":111580000}}}},
-          {"atMs":8135,"patch":{"panels":{"0":{"atUs":114580000}}}},
-          {"atMs":8635,"patch":{"panels":{"0":{"atUs":117580000}}}},
-          {"atMs":9135,"patch":{"panels":{"0":{"atUs":120580000}}}},
-          {"atMs":9635,"patch":{"panels":{"0":{"atUs":123580000}}}},
-          {"atMs":10135,"patch":{"panels":{"0":{"atUs":126580000}}}},
-          {"atMs":10635,"patch":{"panels":{"0":{"atUs":129580000}}}},
-          {"atMs":11135,"patch":{"panels":{"0":{"atUs":132580000}}}},
-          {
-            "atMs": 11635,
+            "atMs": 13066,
             "patch": {
               "text": "**The pod was evicted**, so its Deployment is starting a new one.",
               "speed": 0.55,
@@ -243,9 +233,9 @@ figure:
               }
             }
           },
-          {"atMs":12545,"patch":{"panels":{"0":{"atUs":136080000}}}},
+          {"atMs":13976,"patch":{"panels":{"0":{"atUs":136080000}}}},
           {
-            "atMs": 13455,
+            "atMs": 14886,
             "patch": {
               "text": "**A new pod is serving on worker-1.** The evicted one stays `Terminating` until its node returns.",
               "speed": 1,
@@ -290,23 +280,23 @@ figure:
           {"atMs":5691,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
           {"atMs":5875,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":6125,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"timed out","panel":0},
-          {"atMs":6969,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7109,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":7469,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7969,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8469,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8823,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":8969,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9469,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9969,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10469,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10525,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
-          {"atMs":10969,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":11469,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":11635,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":13455,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.3"],"panel":0}
+          {"atMs":8400,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":8540,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":8900,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":9400,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":9900,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":10254,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":10400,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":10900,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":11400,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":11900,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":11956,"kind":"heartbeat","hops":["worker-1/kubelet","lb/haproxy","cp-1/kube-apiserver"],"panel":0},
+          {"atMs":12400,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":12900,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":13066,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":14886,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.3"],"panel":0}
         ],
-        "durationMs": 13705,
+        "durationMs": 15136,
         "loop": [
           {"atMs":750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},

@@ -5,7 +5,7 @@ figure:
     "experiment": [{"uses":["cp-1"],"label":"Switch off cp-1"},{"uses":["cp-1"],"label":"Switch on cp-1"}],
     "panels": [{"id":"single-control-plane","cluster":"stacked-1-2"}],
     "controls": [{"id":"cp-1","label":"Power of cp-1","isSwitch":true}],
-    "isCyclic": true,
+    "isCyclic": false,
     "clips": [
       {
         "frames": [
@@ -35,9 +35,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -153,9 +153,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":0,"hasQuorum":false},
+                  "etcd": {"members":1,"available":0,"needed":1,"hasQuorum":false},
                   "backends": [],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"fails","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -169,46 +169,38 @@ figure:
         ],
         "requests": [
           {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":2000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":3000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":4000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0}
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0}
         ],
-        "durationMs": 4250,
+        "durationMs": 250,
         "loop": [
           {"atMs":750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":1750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":1750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":2750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":3750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":4750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":4750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":5750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":5750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":6750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":6750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":7750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":7750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":8750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":9750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":10750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
+          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":9750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":10750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"cp-1","atUs":52630000}],
         "runs": [
           {
-            "endUs": 68630000,
+            "endUs": 64630000,
             "record": [
               {
                 "atUs": 26280000,
@@ -263,7 +255,7 @@ figure:
               "off": [],
               "panels": [
                 {
-                  "atUs": 68630000,
+                  "atUs": 64630000,
                   "text": "**The control plane is recovering** by itself.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -280,9 +272,9 @@ figure:
                     {"host":"worker-1","name":"kubelet","status":"running"},
                     {"host":"worker-2","name":"kubelet","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":0,"hasQuorum":false},
+                  "etcd": {"members":1,"available":0,"needed":1,"hasQuorum":false},
                   "backends": [],
-                  "health": {"api":"Down","app":"OK"},
+                  "verdicts": {"api":"fails","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}
@@ -298,81 +290,57 @@ figure:
             "patch": {
               "panels": {
                 "0": {
-                  "atUs": 68880000,
+                  "atUs": 64880000,
                   "components": {"0":{"status":"starting"},"1":{"status":"starting"},"2":{"status":"starting"},"3":{"status":"starting"},"4":{"status":"running"}}
                 }
               }
             }
           },
-          {"atMs":250,"patch":{"panels":{"0":{"atUs":69630000,"components":{"1":{"status":"running","problem":"no leader"}},"etcd":{"available":1,"hasQuorum":true}}}}},
-          {"atMs":375,"patch":{"panels":{"0":{"atUs":70130000,"components":{"2":{"status":"running","role":"standby"},"3":{"status":"running","role":"standby"}}}}}},
-          {"atMs":563,"patch":{"panels":{"0":{"atUs":70880000,"components":{"1":{"problem":null}}}}}},
-          {"atMs":813,"patch":{"panels":{"0":{"atUs":71880000,"components":{"0":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":938,"patch":{"panels":{"0":{"atUs":72380000,"components":{"2":{"leaseExpiryUs":87235441}}}}}},
-          {"atMs":1063,"patch":{"panels":{"0":{"atUs":72880000,"components":{"3":{"leaseExpiryUs":87670799}}}}}},
-          {"atMs":1125,"patch":{"panels":{"0":{"atUs":73130000,"components":{"0":{"problem":null}}}}}},
-          {"atMs":2000,"patch":{"panels":{"0":{"atUs":76630000,"health":{"api":"Degraded"}}}}},
+          {"atMs":250,"patch":{"panels":{"0":{"atUs":65630000,"components":{"1":{"status":"running","problem":"no leader"}},"etcd":{"available":1,"hasQuorum":true}}}}},
+          {"atMs":375,"patch":{"panels":{"0":{"atUs":66130000,"components":{"2":{"status":"running","role":"standby"},"3":{"status":"running","role":"standby"}}}}}},
+          {"atMs":563,"patch":{"panels":{"0":{"atUs":66880000,"components":{"1":{"problem":null}}}}}},
+          {"atMs":813,"patch":{"panels":{"0":{"atUs":67880000,"components":{"0":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":938,"patch":{"panels":{"0":{"atUs":68380000,"components":{"2":{"leaseExpiryUs":83235432}}}}}},
+          {"atMs":1000,"patch":{"panels":{"0":{"atUs":68630000,"components":{"3":{"leaseExpiryUs":83524881}}}}}},
+          {"atMs":1125,"patch":{"panels":{"0":{"atUs":69130000,"components":{"0":{"problem":null}}}}}},
           {
-            "atMs": 3313,
+            "atMs": 3400,
             "patch": {
               "text": "**The whole control plane runs on cp-1.**",
               "speed": 1,
-              "panels": {"0":{"atUs":81880000,"text":"**The whole control plane runs on cp-1.**","health":{"api":"OK"}}}
+              "panels": {"0":{"atUs":72130000,"text":"**The whole control plane runs on cp-1.**","verdicts":{"api":"works"}}}
             }
-          },
-          {"atMs":10063,"patch":{"panels":{"0":{"atUs":88630000,"components":{"2":{"role":"leader","leaseExpiryUs":null}}}}}},
-          {"atMs":10563,"patch":{"panels":{"0":{"atUs":89130000,"components":{"3":{"role":"leader","leaseExpiryUs":null}}}}}}
+          }
         ],
         "requests": [
           {"atMs":0,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
           {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1000,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":1750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":4063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":4063,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":5063,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":6063,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":7063,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":8063,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":9063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9063,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":10063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10063,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":1250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0}
         ],
-        "durationMs": 10813,
+        "durationMs": 3650,
         "loop": [
-          {"atMs":250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":1250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":2250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":2250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":3250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":3250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":4250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":4250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":5250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":5250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":6250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":6250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":7250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":7250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":8250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":8250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":9250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":9250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
@@ -380,10 +348,10 @@ figure:
           {"atMs":10250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"cp-1","atUs":52630000},{"id":"cp-1","atUs":68630000}],
+        "uses": [{"id":"cp-1","atUs":52630000},{"id":"cp-1","atUs":64630000}],
         "runs": [
           {
-            "endUs": 101130000,
+            "endUs": 84130000,
             "record": [
               {
                 "atUs": 26280000,
@@ -423,16 +391,14 @@ figure:
               },
               {"atUs":52630000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-1"}},"isAtPrompt":true},
               {
-                "atUs": 68630000,
+                "atUs": 64630000,
                 "input": {"type":"fault","fault":{"kind":"power-on","machine":"cp-1"}},
                 "isAtPrompt": true,
                 "decisions": [
                   ["etcd-leader#1","cp-1"],
                   ["ip/kube-system/coredns-5f666556b4-bxnx7#1","10.244.0.4"],
                   ["ip/kube-system/coredns-5f666556b4-jcqxw#1","10.244.0.5"],
-                  ["backend-picks/cp-1#1","2/330"],
-                  ["lease/kube-controller-manager#1","cp-1"],
-                  ["lease/kube-scheduler#1","cp-1"]
+                  ["backend-picks/cp-1#1","2/330"]
                 ]
               }
             ],

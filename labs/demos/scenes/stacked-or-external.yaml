@@ -37,13 +37,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK"}
+                  "verdicts": {"api":"works"}
                 },
                 {
                   "atUs": 38780000,
@@ -68,13 +68,13 @@ figure:
                     {"host":"etcd-2","name":"etcd","status":"running"},
                     {"host":"etcd-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK"}
+                  "verdicts": {"api":"works"}
                 }
               ]
             }
@@ -168,13 +168,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":1,"hasQuorum":false},
+                  "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down"}
+                  "verdicts": {"api":"fails"}
                 },
                 {
                   "atUs": 50780000,
@@ -199,13 +199,13 @@ figure:
                     {"host":"etcd-2","name":"etcd","status":"running"},
                     {"host":"etcd-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Degraded"}
+                  "verdicts": {"api":"unsettled"}
                 }
               ]
             }
@@ -226,7 +226,7 @@ figure:
             "patch": {"panels":{"0":{"atUs":62930000,"backends":{"1":{"isUp":false,"checks":0}}},"1":{"atUs":62280000,"backends":{"0":{"isUp":false,"checks":0}}}}}
           },
           {
-            "atMs": 6000,
+            "atMs": 6900,
             "patch": {
               "text": "**Only the external cluster’s API survives**, because its etcd members weren’t on those nodes.",
               "speed": 1,
@@ -237,7 +237,7 @@ figure:
                   "atUs": 62780000,
                   "text": "**The API still works.** etcd has all three members, and one API server is enough.",
                   "backends": {"1":{"isUp":false,"checks":0}},
-                  "health": {"api":"OK"}
+                  "verdicts": {"api":"works"}
                 }
               }
             }
@@ -268,47 +268,39 @@ figure:
           {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":1},
           {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
           {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1}
+          {"atMs":6900,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":6900,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1}
         ],
-        "durationMs": 10500,
+        "durationMs": 7150,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1}
+          {"atMs":750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
+          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
+          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
+          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
+          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1}
         ],
         "loopMs": 11000,
         "uses": [{"id":"both","atUs":51430000}],
         "runs": [
           {
-            "endUs": 79680000,
+            "endUs": 75430000,
             "record": [
               {
                 "atUs": 28380000,
@@ -322,7 +314,7 @@ figure:
             "seed": "stacked-3-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
           },
           {
-            "endUs": 79030000,
+            "endUs": 74780000,
             "record": [
               {
                 "atUs": 27730000,
@@ -353,7 +345,7 @@ figure:
               "off": [],
               "panels": [
                 {
-                  "atUs": 79680000,
+                  "atUs": 75430000,
                   "text": "**cp-1 and cp-2 are starting.** They get no requests until they pass their health checks.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -372,16 +364,16 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running","problem":"not ready"},
                     {"host":"cp-3","name":"etcd","status":"running","problem":"no leader"}
                   ],
-                  "etcd": {"members":3,"available":1,"hasQuorum":false},
+                  "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down"}
+                  "verdicts": {"api":"fails"}
                 },
                 {
-                  "atUs": 79030000,
+                  "atUs": 74780000,
                   "text": "**cp-1 and cp-2 are starting.** They get no requests until they pass their health checks.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -403,13 +395,13 @@ figure:
                     {"host":"etcd-2","name":"etcd","status":"running"},
                     {"host":"etcd-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK"}
+                  "verdicts": {"api":"works"}
                 }
               ]
             }
@@ -418,25 +410,25 @@ figure:
             "atMs": 125,
             "patch": {
               "panels": {
-                "0": {"atUs":79930000,"components":{"1":{"status":"starting"},"2":{"status":"starting"},"3":{"status":"starting"},"4":{"status":"starting"}}},
-                "1": {"atUs":79280000,"components":{"1":{"status":"starting"},"2":{"status":"starting"}}}
+                "0": {"atUs":75680000,"components":{"1":{"status":"starting"},"2":{"status":"starting"},"3":{"status":"starting"},"4":{"status":"starting"}}},
+                "1": {"atUs":75030000,"components":{"1":{"status":"starting"},"2":{"status":"starting"}}}
               }
             }
           },
           {
             "atMs": 375,
-            "patch": {"panels":{"0":{"atUs":80430000,"components":{"2":{"status":"running","problem":"no leader"}},"etcd":{"available":2,"hasQuorum":true}},"1":{"atUs":79780000}}}
+            "patch": {"panels":{"0":{"atUs":76180000,"components":{"2":{"status":"running","problem":"no leader"}},"etcd":{"available":2,"hasQuorum":true}},"1":{"atUs":75530000}}}
           },
           {
             "atMs": 500,
-            "patch": {"panels":{"0":{"atUs":80680000,"components":{"4":{"status":"running","problem":"no leader"}},"etcd":{"available":3}},"1":{"atUs":80030000}}}
+            "patch": {"panels":{"0":{"atUs":76430000,"components":{"4":{"status":"running","problem":"no leader"}},"etcd":{"available":3}},"1":{"atUs":75780000}}}
           },
           {
             "atMs": 625,
             "patch": {
               "panels": {
-                "0": {"atUs":80930000,"components":{"2":{"problem":null},"4":{"problem":null},"5":{"problem":null},"6":{"problem":null}},"backends":{"2":{"checks":1}}},
-                "1": {"atUs":80280000}
+                "0": {"atUs":76680000,"components":{"2":{"problem":null},"4":{"problem":null},"5":{"problem":null},"6":{"problem":null}},"backends":{"2":{"checks":1}}},
+                "1": {"atUs":76030000}
               }
             }
           },
@@ -444,8 +436,8 @@ figure:
             "atMs": 875,
             "patch": {
               "panels": {
-                "0": {"atUs":81430000,"components":{"1":{"status":"running","problem":"not ready"}}},
-                "1": {"atUs":80780000,"components":{"2":{"status":"running","problem":"not ready"}}}
+                "0": {"atUs":77180000,"components":{"1":{"status":"running","problem":"not ready"}}},
+                "1": {"atUs":76530000,"components":{"2":{"status":"running","problem":"not ready"}}}
               }
             }
           },
@@ -453,100 +445,91 @@ figure:
             "atMs": 1000,
             "patch": {
               "panels": {
-                "0": {"atUs":81680000,"components":{"3":{"status":"running","problem":"not ready"}}},
-                "1": {"atUs":81030000,"components":{"1":{"status":"running","problem":"not ready"}}}
+                "0": {"atUs":77430000,"components":{"3":{"status":"running","problem":"not ready"}}},
+                "1": {"atUs":76780000,"components":{"1":{"status":"running","problem":"not ready"}}}
               }
             }
           },
           {
             "atMs": 1500,
             "patch": {
-              "panels": {"0":{"atUs":82680000,"components":{"1":{"problem":null},"3":{"problem":null}}},"1":{"atUs":82030000,"components":{"1":{"problem":null},"2":{"problem":null}}}}
+              "panels": {"0":{"atUs":78430000,"components":{"1":{"problem":null},"3":{"problem":null}}},"1":{"atUs":77780000,"components":{"1":{"problem":null},"2":{"problem":null}}}}
             }
           },
           {
-            "atMs": 1625,
+            "atMs": 3400,
             "patch": {
-              "panels": {
-                "0": {"atUs":82930000,"components":{"0":{"problem":null}},"backends":{"1":{"checks":1},"2":{"isUp":true,"checks":0}}},
-                "1": {"atUs":82280000,"backends":{"0":{"checks":1}}}
-              }
+              "panels": {"0":{"atUs":78680000,"components":{"0":{"problem":null}},"backends":{"2":{"isUp":true,"checks":0}},"verdicts":{"api":"works"}},"1":{"atUs":78030000}}
             }
           },
-          {"atMs":1875,"patch":{"panels":{"0":{"atUs":83430000,"health":{"api":"Degraded"}},"1":{"atUs":82780000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":2250,"patch":{"panels":{"0":{"atUs":84180000,"backends":{"0":{"checks":1}}},"1":{"atUs":83530000}}}},
+          {"atMs":3525,"patch":{"panels":{"0":{"atUs":78930000,"backends":{"1":{"checks":1}}},"1":{"atUs":78280000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":3775,"patch":{"panels":{"0":{"atUs":79430000},"1":{"atUs":78780000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":4150,"patch":{"panels":{"0":{"atUs":80180000,"backends":{"0":{"checks":1}}},"1":{"atUs":79530000}}}},
           {
-            "atMs": 2625,
-            "patch": {"panels":{"0":{"atUs":84930000,"backends":{"1":{"isUp":true,"checks":0}}},"1":{"atUs":84280000,"backends":{"0":{"isUp":true,"checks":0}}}}}
+            "atMs": 4525,
+            "patch": {"panels":{"0":{"atUs":80930000,"backends":{"1":{"isUp":true,"checks":0}}},"1":{"atUs":80280000,"backends":{"0":{"isUp":true,"checks":0}}}}}
           },
           {
-            "atMs": 2875,
+            "atMs": 4775,
             "patch": {
-              "panels": {"0":{"atUs":85430000},"1":{"atUs":84780000,"text":"**Everything works.** Each dot is a request from `kubectl`.","backends":{"1":{"isUp":true,"checks":0}}}}
+              "panels": {"0":{"atUs":81430000},"1":{"atUs":80780000,"text":"**Everything works.** Each dot is a request from `kubectl`.","backends":{"1":{"isUp":true,"checks":0}}}}
             }
           },
           {
-            "atMs": 3250,
+            "atMs": 5150,
             "patch": {
               "text": "**Everything works.** Each dot is a request from `kubectl`.",
               "speed": 1,
-              "panels": {
-                "0": {"atUs":86180000,"text":"**Everything works.** Each dot is a request from `kubectl`.","backends":{"0":{"isUp":true,"checks":0}},"health":{"api":"OK"}},
-                "1": {"atUs":85530000}
-              }
+              "panels": {"0":{"atUs":82180000,"text":"**Everything works.** Each dot is a request from `kubectl`.","backends":{"0":{"isUp":true,"checks":0}}},"1":{"atUs":81530000}}
             }
           }
         ],
         "requests": [
-          {"atMs":375,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":375,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":875,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":875,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":1375,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1375,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":1875,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1875,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":2375,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":2375,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":2875,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":2875,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":1}
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
+          {"atMs":3775,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3775,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":4275,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":4275,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":4775,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":4775,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":1}
         ],
-        "durationMs": 6000,
+        "durationMs": 5400,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":1},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-1/etcd"],"panel":1},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":1},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1}
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-1/etcd"],"panel":1},
+          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","etcd-3/etcd"],"panel":1},
+          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","etcd-2/etcd"],"panel":1},
+          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","etcd-3/etcd"],"panel":1}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"both","atUs":51430000},{"id":"both","atUs":79680000}],
+        "uses": [{"id":"both","atUs":51430000},{"id":"both","atUs":75430000}],
         "runs": [
           {
-            "endUs": 100680000,
+            "endUs": 94180000,
             "record": [
               {
                 "atUs": 28380000,
@@ -556,24 +539,18 @@ figure:
               },
               {"atUs":51430000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-1"}},"isAtPrompt":true},
               {"atUs":51430000,"input":{"type":"fault","fault":{"kind":"power-off","machine":"cp-2"}},"isAtPrompt":true},
-              {"atUs":79680000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-1"}},"isAtPrompt":true},
+              {"atUs":75430000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-1"}},"isAtPrompt":true},
               {
-                "atUs": 79680000,
+                "atUs": 75430000,
                 "input": {"type":"fault","fault":{"kind":"power-on","machine":"cp-2"}},
                 "isAtPrompt": true,
-                "decisions": [
-                  ["etcd-leader#1","cp-1"],
-                  ["lease/kube-scheduler#1","cp-3"],
-                  ["lease/kube-controller-manager#1","cp-3"],
-                  ["backend-picks/cp-2#1","2/356"],
-                  ["backend-picks/cp-1#1","2/425"]
-                ]
+                "decisions": [["etcd-leader#1","cp-1"],["lease/kube-controller-manager#1","cp-3"],["lease/kube-scheduler#1","cp-3"]]
               }
             ],
             "seed": "stacked-3-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
           },
           {
-            "endUs": 100030000,
+            "endUs": 93530000,
             "record": [
               {
                 "atUs": 27730000,
@@ -588,9 +565,9 @@ figure:
                 "isAtPrompt": true,
                 "decisions": [["lease/kube-scheduler#1","cp-3"],["lease/kube-controller-manager#1","cp-3"]]
               },
-              {"atUs":79030000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-1"}},"isAtPrompt":true},
+              {"atUs":74780000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-1"}},"isAtPrompt":true},
               {
-                "atUs": 79030000,
+                "atUs": 74780000,
                 "input": {"type":"fault","fault":{"kind":"power-on","machine":"cp-2"}},
                 "isAtPrompt": true,
                 "decisions": [["backend-picks/cp-1#1","2/470"],["backend-picks/cp-2#1","2/336"]]

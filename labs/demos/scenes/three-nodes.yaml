@@ -41,13 +41,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"}
+                  "verdicts": {"api":"works","app":"works"}
                 }
               ]
             }
@@ -145,28 +145,33 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Degraded","app":"OK"}
+                  "verdicts": {"api":"unsettled","app":"works"}
                 }
               ]
             }
           },
           {"atMs":750,"patch":{"panels":{"0":{"atUs":56830000,"backends":{"1":{"checks":1}}}}}},
           {"atMs":2083,"patch":{"panels":{"0":{"atUs":60830000,"backends":{"1":{"checks":2}}}}}},
-          {"atMs":3417,"patch":{"panels":{"0":{"atUs":64830000,"backends":{"1":{"isUp":false,"checks":0}}}}}},
-          {"atMs":5250,"patch":{"panels":{"0":{"atUs":70330000,"health":{"api":"OK"}}}}},
           {
-            "atMs": 5417,
+            "atMs": 5233,
             "patch": {
               "text": "**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another.",
               "speed": 1,
               "isGoalMet": true,
-              "panels": {"0":{"atUs":70830000,"text":"**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another."}}
+              "panels": {
+                "0": {
+                  "atUs": 64830000,
+                  "text": "**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another.",
+                  "backends": {"1":{"isUp":false,"checks":0}},
+                  "verdicts": {"api":"works"}
+                }
+              }
             }
           }
         ],
@@ -178,22 +183,19 @@ figure:
           {"atMs":2333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":2667,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
-          {"atMs":3667,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4333,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4667,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":3333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0}
         ],
-        "durationMs": 5667,
+        "durationMs": 5483,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
@@ -201,7 +203,7 @@ figure:
         "uses": [{"id":"cp-2","atUs":54580000}],
         "runs": [
           {
-            "endUs": 82830000,
+            "endUs": 76830000,
             "record": [
               {
                 "atUs": 28380000,
@@ -256,12 +258,12 @@ figure:
             "atMs": 0,
             "patch": {
               "text": "**The control plane is recovering** by itself.",
-              "speed": 3.88,
+              "speed": 4,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
-                  "atUs": 82830000,
+                  "atUs": 76830000,
                   "text": "**The control plane is recovering** by itself.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -280,54 +282,56 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"}
+                  "verdicts": {"api":"works","app":"works"}
                 }
               ]
             }
           },
-          {"atMs":64,"patch":{"panels":{"0":{"atUs":83080000,"components":{"3":{"status":"starting"},"4":{"status":"starting"}}}}}},
-          {"atMs":258,"patch":{"panels":{"0":{"atUs":83830000,"components":{"4":{"status":"running"}},"etcd":{"available":3}}}}},
-          {"atMs":386,"patch":{"panels":{"0":{"atUs":84330000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":773,"patch":{"panels":{"0":{"atUs":85830000,"components":{"3":{"problem":null}},"backends":{"1":{"checks":1}}}}}},
+          {"atMs":63,"patch":{"panels":{"0":{"atUs":77080000,"components":{"3":{"status":"starting"},"4":{"status":"starting"}}}}}},
+          {"atMs":250,"patch":{"panels":{"0":{"atUs":77830000,"components":{"4":{"status":"running"}},"etcd":{"available":3}}}}},
+          {"atMs":375,"patch":{"panels":{"0":{"atUs":78330000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":750,"patch":{"panels":{"0":{"atUs":79830000,"components":{"3":{"problem":null}}}}}},
+          {"atMs":1000,"patch":{"panels":{"0":{"atUs":80830000,"backends":{"1":{"checks":1}}}}}},
           {
-            "atMs": 1288,
+            "atMs": 1500,
             "patch": {
               "text": "**All 3 etcd members are up.** A quorum needs 2.",
               "speed": 1,
-              "panels": {"0":{"atUs":87830000,"text":"**All 3 etcd members are up.** A quorum needs 2.","backends":{"1":{"isUp":true,"checks":0}}}}
+              "panels": {"0":{"atUs":82830000,"text":"**All 3 etcd members are up.** A quorum needs 2.","backends":{"1":{"isUp":true,"checks":0}}}}
             }
           }
         ],
         "requests": [
-          {"atMs":193,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":451,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1224,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":188,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":438,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":1188,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":1438,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
-        "durationMs": 1538,
+        "durationMs": 1750,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"cp-2","atUs":54580000},{"id":"cp-2","atUs":82830000}],
+        "uses": [{"id":"cp-2","atUs":54580000},{"id":"cp-2","atUs":76830000}],
         "runs": [
           {
-            "endUs": 99830000,
+            "endUs": 94830000,
             "record": [
               {
                 "atUs": 28380000,
@@ -371,7 +375,7 @@ figure:
                 "isAtPrompt": true,
                 "decisions": [["etcd-leader#1","cp-3"],["lease/kube-controller-manager#1","cp-1"],["lease/kube-scheduler#1","cp-1"]]
               },
-              {"atUs":82830000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-2"}},"isAtPrompt":true,"decisions":[["backend-picks/cp-2#1","2/356"]]}
+              {"atUs":76830000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-2"}},"isAtPrompt":true,"decisions":[["backend-picks/cp-2#1","2/356"]]}
             ],
             "seed": "stacked-3-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-2\",\"10.244.1.0/24\"],[\"cidr/cp-3\",\"10.244.2.0/24\"],[\"cidr/worker-1\",\"10.244.3.0/24\"],[\"cidr/worker-2\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-ccb84\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-28zcl\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-ccb84\",\"10.244.3.2\"],[\"backend-picks/worker-2\",\"1/313\"],[\"ip/kube-system/coredns-5f666556b4-28zcl\",\"10.244.4.2\"],[\"backend-picks/cp-1\",\"1/384\"],[\"backend-picks/cp-3\",\"1/406\"],[\"backend-picks/cp-2\",\"1/428\"],[\"backend-picks/worker-1\",\"1/455\"]]"
           }

@@ -42,13 +42,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-3","ip":"10.244.5.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.2"},
@@ -168,13 +168,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"Degraded"},
+                  "verdicts": {"api":"unsettled","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-3","ip":"10.244.5.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.2"},
@@ -186,30 +186,41 @@ figure:
               ]
             }
           },
-          {"atMs":667,"patch":{"panels":{"0":{"atUs":56000000,"health":{"api":"Degraded"}}}}},
           {"atMs":750,"patch":{"panels":{"0":{"atUs":56250000,"backends":{"0":{"checks":1}}}}}},
           {"atMs":2083,"patch":{"panels":{"0":{"atUs":60250000,"backends":{"0":{"checks":2}}}}}},
-          {"atMs":3417,"patch":{"panels":{"0":{"atUs":64250000,"backends":{"0":{"isUp":false,"checks":0}}}}}},
-          {"atMs":4583,"patch":{"panels":{"0":{"atUs":67750000,"health":{"api":"OK"}}}}},
           {
-            "atMs": 4750,
+            "atMs": 4567,
             "patch": {
               "text": "**The API works.** Requests to a lost pod fail until the control plane notices its node.",
               "speed": 10,
-              "panels": {"0":{"atUs":68250000,"text":"**The API works.** Requests to a lost pod fail until the control plane notices its node."}}
+              "panels": {
+                "0": {
+                  "atUs": 64250000,
+                  "text": "**The API works.** Requests to a lost pod fail until the control plane notices its node.",
+                  "backends": {"0":{"isUp":false,"checks":0}},
+                  "verdicts": {"api":"works"}
+                }
+              }
             }
           },
-          {"atMs":10675,"patch":{"panels":{"0":{"atUs":127500000,"health":{"app":"OK"},"pods":{"2":{"isReady":false}},"rules":["10.244.5.3","10.244.4.2"]}}}},
           {
-            "atMs": 11550,
+            "atMs": 11942,
             "patch": {
               "text": "**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another.",
               "speed": 1,
               "isGoalMet": true,
-              "panels": {"0":{"atUs":136250000,"text":"**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another."}}
+              "panels": {
+                "0": {
+                  "atUs": 127500000,
+                  "text": "**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another.",
+                  "verdicts": {"app":"works"},
+                  "pods": {"2":{"isReady":false}},
+                  "rules": ["10.244.5.3","10.244.4.2"]
+                }
+              }
             }
           },
-          {"atMs":13050,"patch":{"panels":{"0":{"atUs":137750000,"pods":{"2":{"evictionUs":437563232}}}}}}
+          {"atMs":22192,"patch":{"panels":{"0":{"atUs":137750000,"pods":{"2":{"evictionUs":437563232}}}}}}
         ],
         "requests": [
           {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
@@ -228,42 +239,52 @@ figure:
           {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":3333,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
           {"atMs":3333,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":3667,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":4000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":4333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":4667,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4925,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":5425,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5525,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
-          {"atMs":5525,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":6325,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":6425,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":6425,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":6525,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":7025,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":7225,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
-          {"atMs":7425,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":7525,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":8225,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
-          {"atMs":8425,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":8525,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":8625,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":9225,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":9425,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":9525,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":9525,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":9925,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
-          {"atMs":10425,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":10525,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":10525,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":11025,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
-          {"atMs":11125,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":11425,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":11525,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":12300,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":12300,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+          {"atMs":4742,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":5442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5542,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":5542,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":6142,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":6442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":6542,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":6542,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":6842,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":7442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":7542,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":7742,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":8342,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":8442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":8542,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":9042,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":9242,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":9442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":9442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":9542,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":10042,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":10442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":10542,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":10642,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":12442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":12442,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":13442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":13442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":14442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":14442,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":15442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":15442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":16442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":16442,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":17442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":17442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":18442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":18442,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":19442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.5.3"],"panel":0},
+          {"atMs":19442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":20442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":20442,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":21442,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":21442,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
-        "durationMs": 13300,
+        "durationMs": 22442,
         "loop": [
           {"atMs":0,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.2"],"panel":0},
           {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
@@ -372,13 +393,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-3","ip":"10.244.5.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.4.2"},

@@ -40,14 +40,14 @@ figure:
                     {"host":"cp-4","name":"kube-apiserver","status":"running"},
                     {"host":"cp-4","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":4,"available":4,"hasQuorum":true},
+                  "etcd": {"members":4,"available":4,"needed":3,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-4","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.4.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.5.2"}
@@ -168,14 +168,14 @@ figure:
                     {"host":"cp-4","name":"kube-apiserver","status":"off"},
                     {"host":"cp-4","name":"etcd","status":"off"}
                   ],
-                  "etcd": {"members":4,"available":2,"hasQuorum":false},
+                  "etcd": {"members":4,"available":2,"needed":3,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-4","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down","app":"Degraded"},
+                  "verdicts": {"api":"fails","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.4.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.5.2"}
@@ -310,14 +310,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**The control plane is recovering** by itself.",
-              "speed": 4,
+              "text": "**`kubectl` fails, and some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
+              "speed": 0.41,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
                   "atUs": 82060000,
-                  "text": "**The control plane is recovering** by itself.",
+                  "text": "**`kubectl` fails, and some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true,"zone":"zone-a"},
@@ -338,14 +338,14 @@ figure:
                     {"host":"cp-4","name":"kube-apiserver","status":"stopped"},
                     {"host":"cp-4","name":"etcd","status":"stopped"}
                   ],
-                  "etcd": {"members":4,"available":2,"hasQuorum":false},
+                  "etcd": {"members":4,"available":2,"needed":3,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-4","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down","app":"Degraded"},
+                  "verdicts": {"api":"fails","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.4.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.5.2"}
@@ -357,11 +357,14 @@ figure:
             }
           },
           {
-            "atMs": 63,
-            "patch": {"panels":{"0":{"atUs":82310000,"components":{"5":{"status":"starting"},"6":{"status":"starting"},"7":{"status":"starting"},"8":{"status":"starting"}}}}}
+            "atMs": 610,
+            "patch": {
+              "speed": 1.64,
+              "panels": {"0":{"atUs":82310000,"components":{"5":{"status":"starting"},"6":{"status":"starting"},"7":{"status":"starting"},"8":{"status":"starting"}}}}
+            }
           },
           {
-            "atMs": 313,
+            "atMs": 1221,
             "patch": {
               "panels": {
                 "0": {
@@ -373,7 +376,7 @@ figure:
             }
           },
           {
-            "atMs": 375,
+            "atMs": 1373,
             "patch": {
               "panels": {
                 "0": {"atUs":83560000,"components":{"1":{"problem":null},"2":{"problem":null},"3":{"problem":null},"4":{"problem":null},"6":{"problem":null},"8":{"problem":null}}}
@@ -381,96 +384,127 @@ figure:
             }
           },
           {
-            "atMs": 500,
+            "atMs": 1679,
             "patch": {
               "panels": {
                 "0": {"atUs":84060000,"components":{"5":{"status":"running","problem":"not ready"},"7":{"status":"running","problem":"not ready"}},"backends":{"0":{"checks":1}}}
               }
             }
           },
-          {"atMs":688,"patch":{"panels":{"0":{"atUs":84810000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":813,"patch":{"panels":{"0":{"atUs":85310000,"components":{"5":{"problem":null}}}}}},
-          {"atMs":875,"patch":{"panels":{"0":{"atUs":85560000,"components":{"7":{"problem":null}}}}}},
+          {"atMs":2136,"patch":{"panels":{"0":{"atUs":84810000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":2442,"patch":{"panels":{"0":{"atUs":85310000,"components":{"5":{"problem":null}}}}}},
+          {"atMs":2594,"patch":{"panels":{"0":{"atUs":85560000,"components":{"7":{"problem":null}}}}}},
           {
-            "atMs": 1063,
-            "patch": {"panels":{"0":{"atUs":86310000,"components":{"0":{"problem":null}},"backends":{"0":{"isUp":true,"checks":0},"2":{"checks":1}},"health":{"api":"Degraded"}}}}
-          },
-          {"atMs":1188,"patch":{"panels":{"0":{"atUs":86810000,"backends":{"1":{"isUp":true,"checks":0},"3":{"checks":1}}}}}},
-          {"atMs":1563,"patch":{"panels":{"0":{"atUs":88310000,"backends":{"2":{"isUp":true,"checks":0}}}}}},
-          {"atMs":1688,"patch":{"panels":{"0":{"atUs":88810000,"backends":{"3":{"isUp":true,"checks":0}}}}}},
-          {
-            "atMs": 2375,
+            "atMs": 4342,
             "patch": {
-              "text": "**The API works.** Requests to a lost pod fail until the control plane notices its node.",
-              "speed": 6.49,
-              "panels": {"0":{"atUs":91560000,"text":"**The API works.** Requests to a lost pod fail until the control plane notices its node."}}
+              "text": "**`kubectl` works, but some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
+              "speed": 2.95,
+              "panels": {
+                "0": {
+                  "atUs": 86310000,
+                  "text": "**`kubectl` works, but some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
+                  "components": {"0":{"problem":null}},
+                  "backends": {"0":{"isUp":true,"checks":0},"2":{"checks":1}},
+                  "verdicts": {"api":"works"}
+                }
+              }
             }
           },
-          {"atMs":2491,"patch":{"panels":{"0":{"atUs":92310000,"health":{"api":"OK"}}}}},
-          {"atMs":2953,"patch":{"panels":{"0":{"atUs":95310000,"pods":{"1":{"status":"Unknown","isReady":false}}}}}},
-          {"atMs":3222,"patch":{"panels":{"0":{"atUs":97060000,"pods":{"1":{"status":"CreateContainerConfigError"}}}}}},
-          {"atMs":3453,"patch":{"panels":{"0":{"atUs":98560000,"health":{"app":"OK"},"pods":{"1":{"status":"Running","isReady":true,"isRunning":true,"restarts":1}}}}}},
+          {"atMs":4512,"patch":{"panels":{"0":{"atUs":86810000,"backends":{"1":{"isUp":true,"checks":0},"3":{"checks":1}}}}}},
+          {"atMs":5020,"patch":{"panels":{"0":{"atUs":88310000,"backends":{"2":{"isUp":true,"checks":0}}}}}},
+          {"atMs":5190,"patch":{"panels":{"0":{"atUs":88810000,"backends":{"3":{"isUp":true,"checks":0}}}}}},
           {
-            "atMs": 4839,
+            "atMs": 7394,
+            "patch": {
+              "text": "**`kubectl` works, but some of your users see errors.** A pod on worker-2 isn’t listening on target port 80.",
+              "speed": 0.68,
+              "panels": {
+                "0": {
+                  "atUs": 95310000,
+                  "text": "**`kubectl` works, but some of your users see errors.** A pod on worker-2 isn’t listening on target port 80.",
+                  "pods": {"1":{"status":"Unknown","isReady":false}}
+                }
+              }
+            }
+          },
+          {"atMs":9236,"patch":{"speed":1.7,"panels":{"0":{"atUs":96560000}}}},
+          {"atMs":9531,"patch":{"panels":{"0":{"atUs":97060000,"pods":{"1":{"status":"CreateContainerConfigError"}}}}}},
+          {
+            "atMs": 11578,
             "patch": {
               "text": "**All 4 etcd members are up.** A quorum needs 3.",
               "speed": 1,
-              "panels": {"0":{"atUs":107560000,"text":"**All 4 etcd members are up.** A quorum needs 3."}}
+              "panels": {
+                "0": {
+                  "atUs": 98560000,
+                  "text": "**All 4 etcd members are up.** A quorum needs 3.",
+                  "verdicts": {"app":"works"},
+                  "pods": {"1":{"status":"Running","isReady":true,"isRunning":true,"restarts":1}}
+                }
+              }
             }
           }
         ],
         "requests": [
-          {"atMs":63,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":63,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":563,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":563,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
-          {"atMs":813,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":1063,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1313,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":1313,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":1813,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":2063,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
-          {"atMs":2063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
-          {"atMs":2313,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2645,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
-          {"atMs":2953,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":3569,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":3877,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":4031,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4339,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4493,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":4493,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+          {"atMs":610,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":610,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":1221,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1221,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":1831,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1831,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
+          {"atMs":2442,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2442,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":4342,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":4342,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4681,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5020,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":5359,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":5359,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
+          {"atMs":5698,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
+          {"atMs":6038,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6038,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
+          {"atMs":6377,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
+          {"atMs":7055,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":7055,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7394,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":7394,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":8868,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":8868,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":9678,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"connection refused","panel":0},
+          {"atMs":9678,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":10268,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":10268,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
-        "durationMs": 5089,
+        "durationMs": 11828,
         "loop": [
           {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
           {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":3500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
+          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":4500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
           {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
+          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
           {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
+          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"zone-b","atUs":56310000},{"id":"zone-b","atUs":82060000}],
         "runs": [
           {
-            "endUs": 119560000,
+            "endUs": 110560000,
             "record": [
               {
                 "atUs": 29960000,

@@ -34,9 +34,9 @@ figure:
                     {"host":"cp-2","name":"kube-apiserver","status":"running"},
                     {"host":"cp-2","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":2,"available":2,"hasQuorum":true},
+                  "etcd": {"members":2,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [{"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},{"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2}],
-                  "health": {"api":"OK","app":"OK"}
+                  "verdicts": {"api":"works","app":"works"}
                 }
               ]
             }
@@ -131,9 +131,9 @@ figure:
                     {"host":"cp-2","name":"kube-apiserver","status":"running"},
                     {"host":"cp-2","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":2,"available":1,"hasQuorum":false},
+                  "etcd": {"members":2,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [{"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},{"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2}],
-                  "health": {"api":"Down","app":"OK"}
+                  "verdicts": {"api":"fails","app":"works"}
                 }
               ]
             }
@@ -232,7 +232,7 @@ figure:
             "atMs": 0,
             "patch": {
               "text": "**The control plane is recovering** by itself.",
-              "speed": 4,
+              "speed": 3.88,
               "isGoalMet": false,
               "off": [],
               "panels": [
@@ -253,54 +253,53 @@ figure:
                     {"host":"cp-2","name":"kube-apiserver","status":"running","problem":"not ready"},
                     {"host":"cp-2","name":"etcd","status":"running","problem":"no leader"}
                   ],
-                  "etcd": {"members":2,"available":2,"hasQuorum":true},
+                  "etcd": {"members":2,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [{"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},{"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2}],
-                  "health": {"api":"Down","app":"OK"}
+                  "verdicts": {"api":"fails","app":"works"}
                 }
               ]
             }
           },
-          {"atMs":250,"patch":{"panels":{"0":{"atUs":81280000,"components":{"1":{"problem":null},"2":{"problem":null},"3":{"problem":null},"4":{"problem":null}}}}}},
-          {"atMs":500,"patch":{"panels":{"0":{"atUs":82280000,"backends":{"0":{"checks":1}}}}}},
-          {"atMs":750,"patch":{"panels":{"0":{"atUs":83280000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":1000,"patch":{"panels":{"0":{"atUs":84280000,"components":{"0":{"problem":null}},"backends":{"0":{"isUp":true,"checks":0}}}}}},
-          {"atMs":1125,"patch":{"panels":{"0":{"atUs":84780000,"health":{"api":"Degraded"}}}}},
-          {"atMs":1250,"patch":{"panels":{"0":{"atUs":85280000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
+          {"atMs":258,"patch":{"panels":{"0":{"atUs":81280000,"components":{"1":{"problem":null},"2":{"problem":null},"3":{"problem":null},"4":{"problem":null}}}}}},
+          {"atMs":515,"patch":{"panels":{"0":{"atUs":82280000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":773,"patch":{"panels":{"0":{"atUs":83280000,"backends":{"1":{"checks":1}}}}}},
           {
-            "atMs": 2438,
+            "atMs": 2544,
+            "patch": {"panels":{"0":{"atUs":84280000,"components":{"0":{"problem":null}},"backends":{"0":{"isUp":true,"checks":0}},"verdicts":{"api":"works"}}}}
+          },
+          {
+            "atMs": 2802,
             "patch": {
               "text": "**Both etcd members are up.** A quorum needs 2.",
               "speed": 1,
-              "panels": {"0":{"atUs":90030000,"text":"**Both etcd members are up.** A quorum needs 2.","health":{"api":"OK"}}}
+              "panels": {"0":{"atUs":85280000,"text":"**Both etcd members are up.** A quorum needs 2.","backends":{"1":{"isUp":true,"checks":0}}}}
             }
           }
         ],
         "requests": [
-          {"atMs":125,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":625,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1125,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1625,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":1875,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":129,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":644,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2673,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
-        "durationMs": 2688,
+        "durationMs": 3052,
         "loop": [
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+          {"atMs":250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":1250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":2250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":4250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":6250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":8250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":9250,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":10250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"link","atUs":54780000},{"id":"link","atUs":80280000}],
         "runs": [
           {
-            "endUs": 102030000,
+            "endUs": 97280000,
             "record": [
               {
                 "atUs": 28380000,
@@ -343,7 +342,7 @@ figure:
                 "atUs": 80280000,
                 "input": {"type":"fault","fault":{"kind":"mend","from":"cp-1","to":"cp-2"}},
                 "isAtPrompt": true,
-                "decisions": [["etcd-leader#1","cp-1"],["lease/kube-scheduler#1","cp-1"],["lease/kube-controller-manager#1","cp-1"]]
+                "decisions": [["etcd-leader#1","cp-1"],["lease/kube-scheduler#1","cp-1"]]
               }
             ],
             "seed": "stacked-2-2;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-1\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-2\",\"10.244.0.0/24\"],[\"cidr/worker-2\",\"10.244.1.0/24\"],[\"cidr/worker-1\",\"10.244.2.0/24\"],[\"cidr/cp-1\",\"10.244.3.0/24\"],[\"lease/kube-scheduler\",\"cp-2\"],[\"node/kube-system/coredns-5f666556b4-5bl96\",\"worker-2\"],[\"node/kube-system/coredns-5f666556b4-vmp94\",\"worker-1\"],[\"ip/kube-system/coredns-5f666556b4-5bl96\",\"10.244.1.2\"],[\"ip/kube-system/coredns-5f666556b4-vmp94\",\"10.244.2.2\"],[\"backend-picks/cp-1\",\"1/470\"],[\"backend-picks/worker-1\",\"1/373\"],[\"backend-picks/cp-2\",\"1/382\"],[\"backend-picks/worker-2\",\"1/312\"]]"

@@ -42,13 +42,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":3,"hasQuorum":true},
+                  "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.3.3"}
@@ -166,13 +166,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"off"},
                     {"host":"cp-3","name":"etcd","status":"off"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"Degraded"},
+                  "verdicts": {"api":"unsettled","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.3.3"}
@@ -183,26 +183,37 @@ figure:
               ]
             }
           },
-          {"atMs":667,"patch":{"panels":{"0":{"atUs":55220000,"health":{"api":"Degraded"}}}}},
           {"atMs":750,"patch":{"panels":{"0":{"atUs":55470000,"backends":{"2":{"checks":1}}}}}},
           {"atMs":2083,"patch":{"panels":{"0":{"atUs":59470000,"backends":{"2":{"checks":2}}}}}},
-          {"atMs":3417,"patch":{"panels":{"0":{"atUs":63470000,"backends":{"2":{"isUp":false,"checks":0}}}}}},
-          {"atMs":4583,"patch":{"panels":{"0":{"atUs":66970000,"health":{"api":"OK"}}}}},
           {
-            "atMs": 4750,
+            "atMs": 4567,
             "patch": {
               "text": "**The API works.** Requests to a lost pod fail until the control plane notices its node.",
               "speed": 10,
-              "panels": {"0":{"atUs":67470000,"text":"**The API works.** Requests to a lost pod fail until the control plane notices its node."}}
+              "panels": {
+                "0": {
+                  "atUs": 63470000,
+                  "text": "**The API works.** Requests to a lost pod fail until the control plane notices its node.",
+                  "backends": {"2":{"isUp":false,"checks":0}},
+                  "verdicts": {"api":"works"}
+                }
+              }
             }
           },
-          {"atMs":8200,"patch":{"panels":{"0":{"atUs":101970000,"health":{"app":"OK"},"pods":{"1":{"isReady":false,"evictionUs":401926432}},"rules":["10.244.4.3"]}}}},
           {
-            "atMs": 9150,
+            "atMs": 9942,
             "patch": {
               "text": "**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another.",
               "speed": 1,
-              "panels": {"0":{"atUs":111470000,"text":"**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another."}}
+              "panels": {
+                "0": {
+                  "atUs": 101970000,
+                  "text": "**The API works.** 2 of 3 etcd members are up, which is a quorum. It can’t lose another.",
+                  "verdicts": {"app":"works"},
+                  "pods": {"1":{"isReady":false,"evictionUs":401926432}},
+                  "rules": ["10.244.4.3"]
+                }
+              }
             }
           }
         ],
@@ -222,59 +233,52 @@ figure:
           {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":3333,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
           {"atMs":3333,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":4000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":4333,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":4333,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4667,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":4925,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":5025,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":5425,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5625,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5825,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":6125,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":6325,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6625,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":6825,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":6925,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":7325,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7625,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":7825,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
-          {"atMs":8025,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":8325,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8625,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":8625,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":9125,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0}
+          {"atMs":4942,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":5242,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":5442,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5542,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":6042,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":6342,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6342,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":6642,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":7042,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":7142,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":7342,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7642,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":8042,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"error":"timed out","panel":0},
+          {"atMs":8242,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":8342,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
-        "durationMs": 9400,
+        "durationMs": 10192,
         "loop": [
-          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+          {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":2000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":3000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":7000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":9000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":10000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"zone-b","atUs":53220000}],
         "runs": [
           {
-            "endUs": 123470000,
+            "endUs": 113970000,
             "record": [
               {
                 "atUs": 27020000,
@@ -329,7 +333,7 @@ figure:
               "off": [],
               "panels": [
                 {
-                  "atUs": 123470000,
+                  "atUs": 113970000,
                   "text": "**The control plane is recovering** by itself.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -348,13 +352,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"stopped"},
                     {"host":"cp-3","name":"etcd","status":"stopped"}
                   ],
-                  "etcd": {"members":3,"available":2,"hasQuorum":true},
+                  "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"OK","app":"OK"},
+                  "verdicts": {"api":"works","app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":false,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.3.3","evictionUs":401926432}
@@ -365,66 +369,68 @@ figure:
               ]
             }
           },
-          {"atMs":63,"patch":{"panels":{"0":{"atUs":123720000,"components":{"5":{"status":"starting"},"6":{"status":"starting"}}}}}},
-          {"atMs":188,"patch":{"panels":{"0":{"atUs":124220000,"pods":{"1":{"status":"Unknown"}}}}}},
-          {"atMs":313,"patch":{"panels":{"0":{"atUs":124720000,"components":{"6":{"status":"running"}},"etcd":{"available":3}}}}},
+          {"atMs":63,"patch":{"panels":{"0":{"atUs":114220000,"components":{"5":{"status":"starting"},"6":{"status":"starting"}}}}}},
+          {"atMs":188,"patch":{"panels":{"0":{"atUs":114720000,"pods":{"1":{"status":"Unknown"}}}}}},
+          {"atMs":313,"patch":{"panels":{"0":{"atUs":115220000,"components":{"6":{"status":"running"}},"etcd":{"available":3}}}}},
           {
             "atMs": 438,
             "patch": {
-              "panels": {"0":{"atUs":125220000,"pods":{"1":{"status":"Running","isReady":true,"isRunning":true,"restarts":1,"ip":"10.244.3.4"}},"rules":["10.244.4.3","10.244.3.4"]}}
+              "panels": {"0":{"atUs":115720000,"pods":{"1":{"status":"Running","isReady":true,"isRunning":true,"restarts":1,"ip":"10.244.3.4"}},"rules":["10.244.4.3","10.244.3.4"]}}
             }
           },
-          {"atMs":500,"patch":{"panels":{"0":{"atUs":125470000,"components":{"5":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":813,"patch":{"panels":{"0":{"atUs":126720000,"components":{"5":{"problem":null}}}}}},
-          {"atMs":875,"patch":{"panels":{"0":{"atUs":126970000,"pods":{"1":{"evictionUs":null}}}}}},
-          {"atMs":1000,"patch":{"panels":{"0":{"atUs":127470000,"backends":{"2":{"checks":1}}}}}},
+          {"atMs":500,"patch":{"panels":{"0":{"atUs":115970000,"components":{"5":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":750,"patch":{"panels":{"0":{"atUs":116970000,"pods":{"1":{"evictionUs":null}}}}}},
+          {"atMs":813,"patch":{"panels":{"0":{"atUs":117220000,"components":{"5":{"problem":null}}}}}},
+          {"atMs":1125,"patch":{"panels":{"0":{"atUs":118470000,"backends":{"2":{"checks":1}}}}}},
           {
-            "atMs": 1500,
+            "atMs": 1625,
             "patch": {
               "text": "**All 3 etcd members are up.** A quorum needs 2.",
               "speed": 1,
-              "panels": {"0":{"atUs":129470000,"text":"**All 3 etcd members are up.** A quorum needs 2.","backends":{"2":{"isUp":true,"checks":0}}}}
+              "panels": {"0":{"atUs":120470000,"text":"**All 3 etcd members are up.** A quorum needs 2.","backends":{"2":{"isUp":true,"checks":0}}}}
             }
           }
         ],
         "requests": [
-          {"atMs":188,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":188,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":688,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":688,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":938,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1188,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0}
+          {"atMs":63,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":63,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":563,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":563,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":813,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":1063,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":1563,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":1563,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
-        "durationMs": 1750,
+        "durationMs": 1875,
         "loop": [
-          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
           {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":3500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":4500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
           {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
           {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
+          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"zone-b","atUs":53220000},{"id":"zone-b","atUs":123470000}],
+        "uses": [{"id":"zone-b","atUs":53220000},{"id":"zone-b","atUs":113970000}],
         "runs": [
           {
-            "endUs": 141470000,
+            "endUs": 132470000,
             "record": [
               {
                 "atUs": 27020000,
@@ -464,7 +470,7 @@ figure:
               },
               {"atUs":53220000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-b"}},"isAtPrompt":true,"decisions":[["lease/kube-scheduler#1","cp-1"]]},
               {
-                "atUs": 123470000,
+                "atUs": 113970000,
                 "input": {"type":"fault","fault":{"kind":"zone-on","zone":"zone-b"}},
                 "isAtPrompt": true,
                 "decisions": [
@@ -490,7 +496,7 @@ figure:
               "off": ["zone-a"],
               "panels": [
                 {
-                  "atUs": 141470000,
+                  "atUs": 132470000,
                   "text": "**The API is down**, so nothing stops traffic going to the lost pods. 1 of 3 etcd members is up, but a quorum needs 2.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -509,13 +515,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running"},
                     {"host":"cp-3","name":"etcd","status":"running"}
                   ],
-                  "etcd": {"members":3,"available":1,"hasQuorum":false},
+                  "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":true,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":true,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down","app":"Degraded"},
+                  "verdicts": {"api":"fails","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":1,"isNew":false,"node":"worker-2","ip":"10.244.3.4"}
@@ -526,40 +532,40 @@ figure:
               ]
             }
           },
-          {"atMs":1500,"patch":{"panels":{"0":{"atUs":142970000,"components":{"6":{"problem":"no leader"}}}}}},
-          {"atMs":2250,"patch":{"panels":{"0":{"atUs":143720000,"components":{"5":{"problem":"not ready"}}}}}},
-          {"atMs":2750,"patch":{"panels":{"0":{"atUs":144220000,"backends":{"0":{"checks":1}}}}}},
-          {"atMs":3500,"patch":{"panels":{"0":{"atUs":144970000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":4000,"patch":{"panels":{"0":{"atUs":145470000,"backends":{"2":{"checks":1}}}}}},
-          {"atMs":6750,"patch":{"panels":{"0":{"atUs":148220000,"backends":{"0":{"checks":2}}}}}},
-          {"atMs":7500,"patch":{"panels":{"0":{"atUs":148970000,"backends":{"1":{"checks":2}}}}}},
-          {"atMs":8000,"patch":{"panels":{"0":{"atUs":149470000,"backends":{"2":{"checks":2}}}}}},
-          {"atMs":10750,"patch":{"panels":{"0":{"atUs":152220000,"backends":{"0":{"isUp":false,"checks":0}}}}}},
-          {"atMs":11500,"patch":{"panels":{"0":{"atUs":152970000,"backends":{"1":{"isUp":false,"checks":0}}}}}},
-          {"atMs":12000,"patch":{"panels":{"0":{"atUs":153470000,"components":{"0":{"problem":"no backends"}},"backends":{"2":{"isUp":false,"checks":0}}}}}}
+          {"atMs":1500,"patch":{"panels":{"0":{"atUs":133970000,"components":{"6":{"problem":"no leader"}}}}}},
+          {"atMs":2500,"patch":{"panels":{"0":{"atUs":134970000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":2750,"patch":{"panels":{"0":{"atUs":135220000,"components":{"5":{"problem":"not ready"}}}}}},
+          {"atMs":3750,"patch":{"panels":{"0":{"atUs":136220000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":4000,"patch":{"panels":{"0":{"atUs":136470000,"backends":{"2":{"checks":1}}}}}},
+          {"atMs":6500,"patch":{"panels":{"0":{"atUs":138970000,"backends":{"1":{"checks":2}}}}}},
+          {"atMs":7750,"patch":{"panels":{"0":{"atUs":140220000,"backends":{"0":{"checks":2}}}}}},
+          {"atMs":8000,"patch":{"panels":{"0":{"atUs":140470000,"backends":{"2":{"checks":2}}}}}},
+          {"atMs":10500,"patch":{"panels":{"0":{"atUs":142970000,"backends":{"1":{"isUp":false,"checks":0}}}}}},
+          {"atMs":11750,"patch":{"panels":{"0":{"atUs":144220000,"backends":{"0":{"isUp":false,"checks":0}}}}}},
+          {"atMs":12000,"patch":{"panels":{"0":{"atUs":144470000,"components":{"0":{"problem":"no backends"}},"backends":{"2":{"isUp":false,"checks":0}}}}}}
         ],
         "requests": [
-          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":1750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":1750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
           {"atMs":2750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":2750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":3750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":3750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0},
           {"atMs":4750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":4750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":5750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":5750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":6750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":6750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0},
           {"atMs":7750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":7750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":8750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0},
-          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":8750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":9750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":9750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0},
+          {"atMs":10750,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":10750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
           {"atMs":11750,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
           {"atMs":11750,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"error":"timed out","panel":0}
@@ -590,10 +596,10 @@ figure:
           {"atMs":10500,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"zone-b","atUs":53220000},{"id":"zone-b","atUs":123470000},{"id":"zone-a","atUs":141470000}],
+        "uses": [{"id":"zone-b","atUs":53220000},{"id":"zone-b","atUs":113970000},{"id":"zone-a","atUs":132470000}],
         "runs": [
           {
-            "endUs": 165470000,
+            "endUs": 156470000,
             "record": [
               {
                 "atUs": 27020000,
@@ -633,7 +639,7 @@ figure:
               },
               {"atUs":53220000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-b"}},"isAtPrompt":true,"decisions":[["lease/kube-scheduler#1","cp-1"]]},
               {
-                "atUs": 123470000,
+                "atUs": 113970000,
                 "input": {"type":"fault","fault":{"kind":"zone-on","zone":"zone-b"}},
                 "isAtPrompt": true,
                 "decisions": [
@@ -643,7 +649,7 @@ figure:
                   ["backend-picks/cp-3#1","2/333"]
                 ]
               },
-              {"atUs":141470000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-a"}},"isAtPrompt":true}
+              {"atUs":132470000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-a"}},"isAtPrompt":true}
             ],
             "seed": "stacked-2-zones;revision=2;generation=9;decisions=[[\"etcd-leader\",\"cp-2\"],[\"lease/kube-controller-manager\",\"cp-2\"],[\"cidr/cp-1\",\"10.244.0.0/24\"],[\"cidr/cp-3\",\"10.244.1.0/24\"],[\"cidr/cp-2\",\"10.244.2.0/24\"],[\"cidr/worker-2\",\"10.244.3.0/24\"],[\"cidr/worker-1\",\"10.244.4.0/24\"],[\"lease/kube-scheduler\",\"cp-3\"],[\"node/kube-system/coredns-5f666556b4-llmqz\",\"worker-1\"],[\"node/kube-system/coredns-5f666556b4-9nnl2\",\"worker-2\"],[\"ip/kube-system/coredns-5f666556b4-llmqz\",\"10.244.4.2\"],[\"backend-picks/worker-1\",\"1/385\"],[\"backend-picks/cp-3\",\"1/364\"],[\"ip/kube-system/coredns-5f666556b4-9nnl2\",\"10.244.3.2\"],[\"backend-picks/cp-2\",\"1/315\"],[\"backend-picks/cp-1\",\"1/460\"],[\"backend-picks/worker-2\",\"1/412\"]]"
           }
@@ -654,14 +660,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**The control plane is recovering** by itself.",
-              "speed": 4,
+              "text": "**`kubectl` fails, and some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
+              "speed": 0.39,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
-                  "atUs": 165470000,
-                  "text": "**The control plane is recovering** by itself.",
+                  "atUs": 156470000,
+                  "text": "**`kubectl` fails, and some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true,"zone":"zone-a"},
@@ -679,13 +685,13 @@ figure:
                     {"host":"cp-3","name":"kube-apiserver","status":"running","problem":"not ready"},
                     {"host":"cp-3","name":"etcd","status":"running","problem":"no leader"}
                   ],
-                  "etcd": {"members":3,"available":1,"hasQuorum":false},
+                  "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
                   "backends": [
                     {"host":"cp-1","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-2","isUp":false,"checks":0,"fall":3,"rise":2},
                     {"host":"cp-3","isUp":false,"checks":0,"fall":3,"rise":2}
                   ],
-                  "health": {"api":"Down","app":"Degraded"},
+                  "verdicts": {"api":"fails","app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.4.3"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":1,"isNew":false,"node":"worker-2","ip":"10.244.3.4"}
@@ -697,107 +703,117 @@ figure:
             }
           },
           {
-            "atMs": 63,
-            "patch": {"panels":{"0":{"atUs":165720000,"components":{"1":{"status":"starting"},"2":{"status":"starting"},"3":{"status":"starting"},"4":{"status":"starting"}}}}}
+            "atMs": 642,
+            "patch": {
+              "speed": 1.56,
+              "panels": {"0":{"atUs":156720000,"components":{"1":{"status":"starting"},"2":{"status":"starting"},"3":{"status":"starting"},"4":{"status":"starting"}}}}
+            }
           },
           {
-            "atMs": 313,
+            "atMs": 1285,
             "patch": {
               "panels": {
                 "0": {
-                  "atUs": 166720000,
+                  "atUs": 157720000,
                   "components": {"2":{"status":"running"},"4":{"status":"running"},"5":{"problem":null},"6":{"problem":null}},
                   "etcd": {"available":3,"hasQuorum":true}
                 }
               }
             }
           },
-          {"atMs":500,"patch":{"panels":{"0":{"atUs":167470000,"components":{"1":{"status":"running","problem":"not ready"}},"backends":{"2":{"checks":1}}}}}},
-          {"atMs":563,"patch":{"panels":{"0":{"atUs":167720000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":813,"patch":{"panels":{"0":{"atUs":168720000,"components":{"1":{"problem":null}}}}}},
-          {"atMs":875,"patch":{"panels":{"0":{"atUs":168970000,"components":{"3":{"problem":null}}}}}},
-          {"atMs":1000,"patch":{"panels":{"0":{"atUs":169470000,"components":{"0":{"problem":null}},"backends":{"2":{"isUp":true,"checks":0}}}}}},
-          {"atMs":1188,"patch":{"panels":{"0":{"atUs":170220000,"backends":{"0":{"checks":1}},"health":{"api":"Degraded"}}}}},
-          {"atMs":1375,"patch":{"panels":{"0":{"atUs":170970000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":1688,"patch":{"panels":{"0":{"atUs":172220000,"backends":{"0":{"isUp":true,"checks":0}}}}}},
-          {"atMs":1875,"patch":{"panels":{"0":{"atUs":172970000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
+          {"atMs":1766,"patch":{"panels":{"0":{"atUs":158470000,"components":{"1":{"status":"running","problem":"not ready"}},"backends":{"2":{"checks":1}}}}}},
+          {"atMs":1927,"patch":{"panels":{"0":{"atUs":158720000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":2569,"patch":{"panels":{"0":{"atUs":159720000,"components":{"1":{"problem":null}}}}}},
+          {"atMs":2730,"patch":{"panels":{"0":{"atUs":159970000,"components":{"3":{"problem":null}}}}}},
+          {"atMs":2890,"patch":{"panels":{"0":{"atUs":160220000,"backends":{"0":{"checks":1}}}}}},
           {
-            "atMs": 2500,
+            "atMs": 4790,
             "patch": {
-              "text": "**The API works.** Requests to a lost pod fail until the control plane notices its node.",
-              "speed": 10,
-              "panels": {"0":{"atUs":175470000,"text":"**The API works.** Requests to a lost pod fail until the control plane notices its node."}}
+              "text": "**`kubectl` works, but some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
+              "speed": 4,
+              "panels": {
+                "0": {
+                  "atUs": 160470000,
+                  "text": "**`kubectl` works, but some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
+                  "components": {"0":{"problem":null}},
+                  "backends": {"2":{"isUp":true,"checks":0}},
+                  "verdicts": {"api":"works"}
+                }
+              }
             }
           },
-          {"atMs":2600,"patch":{"panels":{"0":{"atUs":176470000,"health":{"api":"OK"}}}}},
-          {"atMs":4175,"patch":{"panels":{"0":{"atUs":192220000,"health":{"app":"OK"},"pods":{"0":{"status":"Unknown","isReady":false}},"rules":["10.244.3.4"]}}}},
+          {"atMs":4915,"patch":{"panels":{"0":{"atUs":160970000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":5227,"patch":{"panels":{"0":{"atUs":162220000,"backends":{"0":{"isUp":true,"checks":0}}}}}},
+          {"atMs":5415,"patch":{"panels":{"0":{"atUs":162970000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
+          {"atMs":6915,"patch":{"panels":{"0":{"atUs":168970000,"pods":{"0":{"status":"Unknown","isReady":false}}}}}},
           {
-            "atMs": 4300,
-            "patch": {
-              "panels": {"0":{"atUs":193470000,"pods":{"0":{"status":"Running","isReady":true,"isRunning":true,"restarts":1,"ip":"10.244.4.5"}},"rules":["10.244.4.5","10.244.3.4"]}}
-            }
-          },
-          {
-            "atMs": 5000,
+            "atMs": 9165,
             "patch": {
               "text": "**All 3 etcd members are up.** A quorum needs 2.",
               "speed": 1,
-              "panels": {"0":{"atUs":200470000,"text":"**All 3 etcd members are up.** A quorum needs 2."}}
+              "panels": {"0":{"atUs":177970000,"text":"**All 3 etcd members are up.** A quorum needs 2.","verdicts":{"app":"works"},"rules":["10.244.3.4"]}}
             }
           }
         ],
         "requests": [
-          {"atMs":188,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":188,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":438,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":688,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1188,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":1188,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1438,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":1688,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1938,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2188,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":2188,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":2775,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":3175,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":3375,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":3775,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":3775,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":3875,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":4275,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":4375,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":4975,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0}
+          {"atMs":963,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":963,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":1606,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1606,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":2248,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2248,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":2890,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2890,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":4977,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":4977,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":5477,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5477,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":5727,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":5727,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5977,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":6227,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":6727,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":6977,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7227,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":7227,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":7477,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":7727,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":8227,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":8477,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":8727,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":8727,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":8977,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
-        "durationMs": 5250,
+        "durationMs": 9415,
         "loop": [
-          {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":1500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":2500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":3500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":3500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":4500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":4500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":5500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":6500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":6500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":7500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":7500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":8500,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":9500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":9500,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":10500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.5"],"panel":0},
-          {"atMs":10500,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
+          {"atMs":0,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":1000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":1000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":2000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":2000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":3000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":4000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":5000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":6000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":6000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":7000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":7000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":8000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":8000,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":9000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":9000,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":10000,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":10000,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"zone-b","atUs":53220000},{"id":"zone-b","atUs":123470000},{"id":"zone-a","atUs":141470000},{"id":"zone-a","atUs":165470000}],
+        "uses": [{"id":"zone-b","atUs":53220000},{"id":"zone-b","atUs":113970000},{"id":"zone-a","atUs":132470000},{"id":"zone-a","atUs":156470000}],
         "runs": [
           {
-            "endUs": 212470000,
+            "endUs": 189970000,
             "record": [
               {
                 "atUs": 27020000,
@@ -837,7 +853,7 @@ figure:
               },
               {"atUs":53220000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-b"}},"isAtPrompt":true,"decisions":[["lease/kube-scheduler#1","cp-1"]]},
               {
-                "atUs": 123470000,
+                "atUs": 113970000,
                 "input": {"type":"fault","fault":{"kind":"zone-on","zone":"zone-b"}},
                 "isAtPrompt": true,
                 "decisions": [
@@ -847,20 +863,17 @@ figure:
                   ["backend-picks/cp-3#1","2/333"]
                 ]
               },
-              {"atUs":141470000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-a"}},"isAtPrompt":true},
+              {"atUs":132470000,"input":{"type":"fault","fault":{"kind":"zone-off","zone":"zone-a"}},"isAtPrompt":true},
               {
-                "atUs": 165470000,
+                "atUs": 156470000,
                 "input": {"type":"fault","fault":{"kind":"zone-on","zone":"zone-a"}},
                 "isAtPrompt": true,
                 "decisions": [
                   ["etcd-leader#1","cp-3"],
                   ["lease/kube-scheduler#2","cp-3"],
-                  ["backend-picks/cp-2#1","2/345"],
-                  ["backend-picks/cp-1#1","2/424"],
                   ["lease/kube-controller-manager#1","cp-3"],
-                  ["ip/kube-system/coredns-5f666556b4-llmqz#1","10.244.4.4"],
-                  ["ip/default/shop-679786b6f9-4wdp6#1","10.244.4.5"],
-                  ["backend-picks/worker-1#1","2/354"]
+                  ["backend-picks/cp-2#1","2/345"],
+                  ["backend-picks/cp-1#1","2/424"]
                 ]
               }
             ],

@@ -31,9 +31,9 @@ figure:
                     {"host":"worker-1","name":"kube-proxy","status":"running"},
                     {"host":"worker-2","name":"kube-proxy","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"}
@@ -131,9 +131,9 @@ figure:
                     {"host":"worker-1","name":"kube-proxy","status":"running"},
                     {"host":"worker-2","name":"kube-proxy","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"unsettled"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"}
@@ -144,10 +144,8 @@ figure:
               ]
             }
           },
-          {"atMs":500,"patch":{"panels":{"0":{"atUs":53830000,"health":{"app":"Degraded"}}}}},
-          {"atMs":4500,"patch":{"panels":{"0":{"atUs":61830000,"health":{"app":"OK"}}}}},
           {
-            "atMs": 5250,
+            "atMs": 5850,
             "patch": {
               "text": "**The pod isn’t ready**, so kube-proxy on each node has removed it from the rules.",
               "speed": 1,
@@ -156,6 +154,7 @@ figure:
                 "0": {
                   "atUs": 63330000,
                   "text": "**The pod isn’t ready**, so kube-proxy on each node has removed it from the rules.",
+                  "verdicts": {"app":"works"},
                   "pods": {"0":{"isReady":false}},
                   "rules": ["10.244.2.2"]
                 }
@@ -173,35 +172,27 @@ figure:
           {"atMs":3450,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"HTTP 403","panel":0},
           {"atMs":3950,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"error":"HTTP 403","panel":0},
           {"atMs":4450,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":4950,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":5650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":6650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":11650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":12650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
+          {"atMs":4950,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
         ],
-        "durationMs": 13000,
+        "durationMs": 6100,
         "loop": [
-          {"atMs":650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":1650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":2650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":3650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":4650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":5650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":6650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":7650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":8650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":9650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":10650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
+          {"atMs":150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":1150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":2150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":3150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":4150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":5150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":6150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":7150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":8150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":9150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":10150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
         ],
         "loopMs": 11000,
         "uses": [{"id":"health","atUs":52730000}],
         "runs": [
           {
-            "endUs": 82830000,
+            "endUs": 75330000,
             "record": [
               {
                 "atUs": 26280000,
@@ -256,12 +247,12 @@ figure:
             "atMs": 0,
             "patch": {
               "text": "**The pod is waiting for its next probe.**",
-              "speed": 0.42,
+              "speed": 1,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
-                  "atUs": 82880000,
+                  "atUs": 75380000,
                   "text": "**The pod is waiting for its next probe.**",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
@@ -274,9 +265,9 @@ figure:
                     {"host":"worker-1","name":"kube-proxy","status":"running"},
                     {"host":"worker-2","name":"kube-proxy","status":"running"}
                   ],
-                  "etcd": {"members":1,"available":1,"hasQuorum":true},
+                  "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
-                  "health": {"app":"OK"},
+                  "verdicts": {"app":"works"},
                   "pods": [
                     {"name":"shop","status":"Running","isReady":false,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"}
@@ -288,18 +279,22 @@ figure:
             }
           },
           {
-            "atMs": 1200,
+            "atMs": 4000,
             "patch": {
               "text": "**Both pods are ready**, so kube-proxy has written a rule for each.",
-              "speed": 1,
               "panels": {
-                "0": {"atUs":83380000,"text":"**Both pods are ready**, so kube-proxy has written a rule for each.","pods":{"0":{"isReady":true}},"rules":["10.244.1.2","10.244.2.2"]}
+                "0": {"atUs":79380000,"text":"**Both pods are ready**, so kube-proxy has written a rule for each.","pods":{"0":{"isReady":true}},"rules":["10.244.1.2","10.244.2.2"]}
               }
             }
           }
         ],
-        "requests": [],
-        "durationMs": 1450,
+        "requests": [
+          {"atMs":350,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":1350,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":2350,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":3350,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}
+        ],
+        "durationMs": 4250,
         "loop": [
           {"atMs":100,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":1100,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
@@ -314,10 +309,10 @@ figure:
           {"atMs":10100,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0}
         ],
         "loopMs": 11000,
-        "uses": [{"id":"health","atUs":52730000},{"id":"health","atUs":82830000}],
+        "uses": [{"id":"health","atUs":52730000},{"id":"health","atUs":75330000}],
         "runs": [
           {
-            "endUs": 95380000,
+            "endUs": 91380000,
             "record": [
               {
                 "atUs": 26280000,
@@ -362,7 +357,7 @@ figure:
                 "results": [{"machine":"workstation","line":"kubectl exec shop-58c8dbb45f-2xfsc -- mv /usr/share/nginx/html/index.html /tmp/","code":0}]
               },
               {
-                "atUs": 82830000,
+                "atUs": 75330000,
                 "input": {"type":"type","terminal":"workstation","text":"kubectl exec shop-58c8dbb45f-2xfsc -- mv /tmp/index.html /usr/share/nginx/html/index.html\r"},
                 "isAtPrompt": true,
                 "results": [{"machine":"workstation","line":"kubectl exec shop-58c8dbb45f-2xfsc -- mv /tmp/index.html /usr/share/nginx/html/index.html","code":0}]

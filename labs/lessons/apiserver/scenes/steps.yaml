@@ -96,7 +96,7 @@ stranger:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -437,7 +437,7 @@ wrong-proof:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -831,7 +831,7 @@ right:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1205,7 +1205,7 @@ checked:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1558,7 +1558,7 @@ admission:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1916,7 +1916,7 @@ watch:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2260,7 +2260,7 @@ shut:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"idle"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2486,7 +2486,10 @@ shut:
       ],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {
+      "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+      "app": {"name":"web","isServed":true,"level":"up"}
+    },
     "outputs": [
       ["ssh cp-1 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/","\r"],
       ["sleep 10","\r"],
@@ -2501,44 +2504,99 @@ shut:
         {
           "atUs": 47361448,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was removed."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":false}
+            }
+          ]
         },
         {
           "atUs": 48000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            }
+          ]
         },
         {
           "atUs": 53000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is stopped."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is shutting down.",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":1,"backendsUp":0,"cause":"shutting down"}
+            }
+          ]
         },
         {
           "atUs": 57362816,
           "health": {
-            "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
-            "app": {"name":"web","isServed":true,"level":"partial","reason":"nothing listens on port 80 of worker-1"}
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"partial","obstacle":{"kind":"no-listener","host":"worker-1","port":80}}
           },
           "events": []
         },
         {
           "atUs": 58000000,
           "health": {
-            "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
-            "app": {"name":"web","isServed":true,"level":"partial","reason":"nothing listens on port 80 of worker-1"}
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"partial","obstacle":{"kind":"no-listener","host":"worker-1","port":80}}
           },
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":2,"text":"kube-controller-manager on cp-1 exited and is waiting to be restarted."},
-            {"subject":"kube-scheduler on cp-1","rank":2,"text":"kube-scheduler on cp-1 exited and is waiting to be restarted."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"exited"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"exited"}
+            }
           ]
         },
         {
           "atUs": 59000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"unreported/default/web-1","rank":1,"text":"The kubelet on worker-1 restarted web-1’s container anyway."},
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}
+            {
+              "subject": "unreported/default/web-1",
+              "rank": 1,
+              "text": "The kubelet on worker-1 restarted web-1’s container anyway.",
+              "fact": {"kind":"unreported-restart","host":"worker-1","namespace":"default","name":"web-1"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         }
       ],
@@ -2649,7 +2707,7 @@ open:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2892,35 +2950,73 @@ open:
       "entries": [
         {
           "atUs": 85369999,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": []
         },
         {
           "atUs": 85371488,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is starting."},
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was restored."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            },
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":true}
+            }
           ]
         },
         {
           "atUs": 87000000,
-          "health": {"api":{"level":"down","reason":"the API server hasn’t passed its health checks","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"health-checks"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 88000000,
-          "health": {"api":{"level":"down","reason":"the API server hasn’t passed its health checks","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"health-checks"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"rules/cp-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-1 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/worker-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on worker-1 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/worker-2/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on worker-2 are stale: kube-proxy can’t reach the API server."}
+            {
+              "subject": "rules/cp-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/worker-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on worker-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-1","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/worker-2/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on worker-2 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-2","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            }
           ]
         },
         {
           "atUs": 91000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":1,"backendsUp":1}}]
         },
         {
           "atUs": 99000000,
@@ -2930,19 +3026,33 @@ open:
               "subject": "pod/default/web-1",
               "rank": 1,
               "text": "Pod web-1 had a container restarted on worker-1.",
-              "pod": {"change":"restarted","count":1,"namespace":"default","name":"web-1"}
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"restarted","node":"worker-1"}
             }
           ]
         },
         {
           "atUs": 104000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader."}]
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":false}
+            }
+          ]
         },
         {
           "atUs": 105000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-controller-manager","rank":2,"text":"kube-controller-manager on cp-1 acquired the Lease and is now the leader."}]
+          "events": [
+            {
+              "subject": "leader/kube-controller-manager",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":false}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3050,7 +3160,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -205,7 +205,7 @@ snapshot:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -608,7 +608,9 @@ snapshot:
         {
           "atUs": 28426746,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/web-2","rank":2,"text":"Pod web-2 was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"web-2"}}]
+          "events": [
+            {"subject":"pod/default/web-2","rank":2,"text":"Pod web-2 was deleted.","fact":{"kind":"pod","namespace":"default","name":"web-2","count":1,"change":"deleted"}}
+          ]
         }
       ],
       "inputs": [
@@ -826,7 +828,7 @@ accident:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1222,14 +1224,21 @@ accident:
               "subject": "pod/default/web-2",
               "rank": 1,
               "text": "Pod web-2 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"web-2"}
+              "fact": {"kind":"pod","namespace":"default","name":"web-2","count":1,"change":"created","node":"worker-2"}
             }
           ]
         },
         {
           "atUs": 33000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/web-2","rank":0,"text":"Pod web-2 became ready on worker-2."}]
+          "events": [
+            {
+              "subject": "pod/default/web-2",
+              "rank": 0,
+              "text": "Pod web-2 became ready on worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-2","count":1,"change":"ready","node":"worker-2"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1277,6 +1286,7 @@ accident:
               ],
               "voters": 3,
               "available": 3,
+              "needed": 2,
               "copies": {"count":3,"isCommitted":true}
             }
           ]
@@ -1491,7 +1501,7 @@ one-alone:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":2,"hasQuorum":true},
+      "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1902,70 +1912,156 @@ one-alone:
         {
           "atUs": 49461450,
           "health": {
-            "api": {"level":"partial","reason":"the etcd member on cp-1 isn’t listening on port 2379","subject":"cp-1/etcd"},
+            "api": {"level":"partial","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-1","port":2379},"subject":"cp-1/etcd"},
             "app": {"name":"web","isServed":true,"level":"up"}
           },
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 stopped."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 stopped."},
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was removed."},
-            {"subject":"etcd on cp-1","rank":4,"text":"The etcd manifest on cp-1 was removed."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"stopped"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"stopped"}
+            },
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":false}
+            },
+            {"subject":"etcd on cp-1","rank":4,"text":"The etcd manifest on cp-1 was removed.","fact":{"kind":"manifest","host":"cp-1","name":"etcd","isPresent":false}}
           ]
         },
         {
           "atUs": 57000000,
-          "health": {"api":{"level":"partial","reason":"the etcd member on cp-1 isn’t running","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"partial","obstacle":{"kind":"not-running","server":"etcd","host":"cp-1"},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 stopped."},
-            {"subject":"leader/etcd","rank":2,"text":"cp-2 was elected etcd leader for term 3.","label":"new etcd leader"}
+            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 stopped.","fact":{"kind":"component","host":"cp-1","name":"etcd","change":"stopped"}},
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-2 was elected etcd leader for term 3.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"cp-2","name":"etcd","hasPeers":true,"term":3}
+            }
           ]
         },
         {
           "atUs": 61000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server can’t reach a working etcd member.","label":"cp-1 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server can’t reach a working etcd member.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":2,"cause":"no etcd"}
+            }
+          ]
         },
         {
           "atUs": 70000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            }
+          ]
         },
         {
           "atUs": 79470888,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is starting."},
-            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 is starting."},
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 is starting."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 is starting."},
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was restored."},
-            {"subject":"etcd on cp-1","rank":4,"text":"The etcd manifest on cp-1 was restored."},
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"The kube-controller-manager manifest on cp-1 was restored."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"The kube-scheduler manifest on cp-1 was restored."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            },
+            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 is starting.","fact":{"kind":"component","host":"cp-1","name":"etcd","change":"starting"}},
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            },
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":true}
+            },
+            {"subject":"etcd on cp-1","rank":4,"text":"The etcd manifest on cp-1 was restored.","fact":{"kind":"manifest","host":"cp-1","name":"etcd","isPresent":true}},
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "The kube-controller-manager manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-controller-manager","isPresent":true}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "The kube-scheduler manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-scheduler","isPresent":true}
+            }
           ]
         },
         {
           "atUs": 80000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"etcd on cp-1","rank":0,"text":"etcd on cp-1 is running."}]
+          "events": [{"subject":"etcd on cp-1","rank":0,"text":"etcd on cp-1 is running.","fact":{"kind":"component","host":"cp-1","name":"etcd","change":"running"}}]
         },
         {
           "atUs": 81000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 100000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 exited and is waiting to be restarted."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 101000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"node/cp-1","rank":2,"text":"Node cp-1 is NotReady.","label":"cp-1 NotReady"}]
+          "events": [{"subject":"node/cp-1","rank":2,"text":"Node cp-1 is NotReady.","label":"cp-1 NotReady","fact":{"kind":"node","host":"cp-1","change":"not-ready"}}]
         }
       ],
       "inputs": [
@@ -2202,7 +2298,7 @@ all:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2829,62 +2925,162 @@ all:
             "error": "configmaps \"customers\" not found"
           }
         },
-        "health": {"api":{"level":"down","reason":"etcd isn’t running"}}
+        "health": {"api":{"level":"down","obstacle":{"kind":"etcd-stopped"}}}
       },
       "entries": [
         {"atUs":352479999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 352530732,
-          "health": {"api":{"level":"down","reason":"the etcd member on cp-2 isn’t listening on port 2379","subject":"cp-2/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-2","port":2379,"isEverywhere":true},"subject":"cp-2/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 stopped."},
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 stopped."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 stopped."},
-            {"subject":"kube-controller-manager on cp-2","rank":4,"text":"kube-controller-manager on cp-2 stopped."},
-            {"subject":"kube-scheduler on cp-2","rank":4,"text":"kube-scheduler on cp-2 stopped."},
-            {"subject":"kube-controller-manager on cp-3","rank":4,"text":"kube-controller-manager on cp-3 stopped."},
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was removed."},
-            {"subject":"etcd on cp-1","rank":4,"text":"The etcd manifest on cp-1 was removed."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"The kube-apiserver manifest on cp-2 was removed."},
-            {"subject":"etcd on cp-2","rank":4,"text":"The etcd manifest on cp-2 was removed."},
-            {"subject":"kube-apiserver on cp-3","rank":4,"text":"The kube-apiserver manifest on cp-3 was removed."},
-            {"subject":"etcd on cp-3","rank":4,"text":"The etcd manifest on cp-3 was removed."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"stopped"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"stopped"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"stopped"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-2 stopped.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"stopped"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 4,
+              "text": "kube-scheduler on cp-2 stopped.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"stopped"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-3 stopped.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"stopped"}
+            },
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":false}
+            },
+            {"subject":"etcd on cp-1","rank":4,"text":"The etcd manifest on cp-1 was removed.","fact":{"kind":"manifest","host":"cp-1","name":"etcd","isPresent":false}},
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-2 was removed.",
+              "fact": {"kind":"manifest","host":"cp-2","name":"kube-apiserver","isPresent":false}
+            },
+            {"subject":"etcd on cp-2","rank":4,"text":"The etcd manifest on cp-2 was removed.","fact":{"kind":"manifest","host":"cp-2","name":"etcd","isPresent":false}},
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-3 was removed.",
+              "fact": {"kind":"manifest","host":"cp-3","name":"kube-apiserver","isPresent":false}
+            },
+            {"subject":"etcd on cp-3","rank":4,"text":"The etcd manifest on cp-3 was removed.","fact":{"kind":"manifest","host":"cp-3","name":"etcd","isPresent":false}}
           ]
         },
         {
           "atUs": 353000000,
-          "health": {"api":{"level":"down","reason":"the etcd member on cp-2 isn’t listening on port 2379","subject":"cp-2/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 stopped."},{"subject":"kube-scheduler on cp-3","rank":4,"text":"kube-scheduler on cp-3 stopped."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-2","port":2379,"isEverywhere":true},"subject":"cp-2/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 stopped.","fact":{"kind":"component","host":"cp-1","name":"etcd","change":"stopped"}},
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 4,
+              "text": "kube-scheduler on cp-3 stopped.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 360000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-2/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-2/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"etcd on cp-3","rank":4,"text":"etcd on cp-3 stopped."},
-            {"subject":"quorum","rank":3,"text":"etcd lost quorum: 1 of 3 members available, so writes fail.","label":"quorum lost"}
+            {"subject":"etcd on cp-3","rank":4,"text":"etcd on cp-3 stopped.","fact":{"kind":"component","host":"cp-3","name":"etcd","change":"stopped"}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd lost quorum: 1 of 3 members available, so writes fail.",
+              "label": "quorum lost",
+              "fact": {"kind":"quorum","change":"lost","available":1,"members":3}
+            }
           ]
         },
         {
           "atUs": 365000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-2/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: etcd has no quorum.","label":"cp-2 marked down"}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-2/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: etcd has no quorum.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":1,"cause":"no quorum"}
+            }
+          ]
         },
         {
           "atUs": 366000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-2/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: etcd has no quorum. No backends are left.","label":"cp-3 marked down"}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-2/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: etcd has no quorum. No backends are left.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":0,"cause":"no quorum"}
+            }
+          ]
         },
         {
           "atUs": 367000000,
-          "health": {"api":{"level":"down","reason":"etcd isn’t running"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"etcd-stopped"}},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"stopped"}}]
         },
         {
           "atUs": 373000000,
-          "health": {"api":{"level":"down","reason":"etcd isn’t running"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"etcd-stopped"}},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 began shutting down."},
-            {"subject":"kube-apiserver on cp-3","rank":4,"text":"kube-apiserver on cp-3 began shutting down."}
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 began shutting down.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"shutting-down"}
+            },
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 4,
+              "text": "kube-apiserver on cp-3 began shutting down.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"shutting-down"}
+            }
           ]
         }
       ],
@@ -3123,7 +3319,7 @@ forgotten:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3753,7 +3949,7 @@ noticed:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4215,130 +4411,366 @@ noticed:
         {"atUs":448569999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 448574171,
-          "health": {"api":{"level":"down","reason":"the etcd member on cp-1 isn’t listening on port 2379","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-1","port":2379,"isEverywhere":true},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 stopped."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 stopped."},
-            {"subject":"kube-controller-manager on cp-2","rank":4,"text":"kube-controller-manager on cp-2 stopped."},
-            {"subject":"kube-controller-manager on cp-3","rank":4,"text":"kube-controller-manager on cp-3 stopped."},
-            {"subject":"kube-scheduler on cp-3","rank":4,"text":"kube-scheduler on cp-3 stopped."},
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was removed."},
-            {"subject":"etcd on cp-1","rank":4,"text":"The etcd manifest on cp-1 was removed."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"The kube-apiserver manifest on cp-2 was removed."},
-            {"subject":"etcd on cp-2","rank":4,"text":"The etcd manifest on cp-2 was removed."},
-            {"subject":"kube-scheduler on cp-2","rank":4,"text":"The kube-scheduler manifest on cp-2 was removed."},
-            {"subject":"kube-apiserver on cp-3","rank":4,"text":"The kube-apiserver manifest on cp-3 was removed."},
-            {"subject":"etcd on cp-3","rank":4,"text":"The etcd manifest on cp-3 was removed."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"stopped"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"stopped"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-2 stopped.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"stopped"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-3 stopped.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"stopped"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 4,
+              "text": "kube-scheduler on cp-3 stopped.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"stopped"}
+            },
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":false}
+            },
+            {"subject":"etcd on cp-1","rank":4,"text":"The etcd manifest on cp-1 was removed.","fact":{"kind":"manifest","host":"cp-1","name":"etcd","isPresent":false}},
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-2 was removed.",
+              "fact": {"kind":"manifest","host":"cp-2","name":"kube-apiserver","isPresent":false}
+            },
+            {"subject":"etcd on cp-2","rank":4,"text":"The etcd manifest on cp-2 was removed.","fact":{"kind":"manifest","host":"cp-2","name":"etcd","isPresent":false}},
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 4,
+              "text": "The kube-scheduler manifest on cp-2 was removed.",
+              "fact": {"kind":"manifest","host":"cp-2","name":"kube-scheduler","isPresent":false}
+            },
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-3 was removed.",
+              "fact": {"kind":"manifest","host":"cp-3","name":"kube-apiserver","isPresent":false}
+            },
+            {"subject":"etcd on cp-3","rank":4,"text":"The etcd manifest on cp-3 was removed.","fact":{"kind":"manifest","host":"cp-3","name":"etcd","isPresent":false}}
           ]
         },
         {
           "atUs": 449000000,
-          "health": {"api":{"level":"down","reason":"the etcd member on cp-1 isn’t listening on port 2379","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-2","rank":4,"text":"kube-scheduler on cp-2 stopped."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-1","port":2379,"isEverywhere":true},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 4,
+              "text": "kube-scheduler on cp-2 stopped.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 456000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped."},
-            {"subject":"etcd on cp-3","rank":4,"text":"etcd on cp-3 stopped."},
-            {"subject":"quorum","rank":3,"text":"etcd lost quorum: 1 of 3 members available, so writes fail.","label":"quorum lost"}
+            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"stopped"}},
+            {"subject":"etcd on cp-3","rank":4,"text":"etcd on cp-3 stopped.","fact":{"kind":"component","host":"cp-3","name":"etcd","change":"stopped"}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd lost quorum: 1 of 3 members available, so writes fail.",
+              "label": "quorum lost",
+              "fact": {"kind":"quorum","change":"lost","available":1,"members":3}
+            }
           ]
         },
         {
           "atUs": 462000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: etcd has no quorum.","label":"cp-2 marked down"},
-            {"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: etcd has no quorum.","label":"cp-3 marked down"}
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: etcd has no quorum.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":1,"cause":"no quorum"}
+            },
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: etcd has no quorum.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":1,"cause":"no quorum"}
+            }
           ]
         },
         {
           "atUs": 463000000,
-          "health": {"api":{"level":"down","reason":"etcd isn’t running"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"etcd-stopped"}},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 stopped."},
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: etcd has no quorum. No backends are left.","label":"cp-1 marked down"},
-            {"subject":"rules/cp-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-1 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/cp-2/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-2 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/cp-3/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-3 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/worker-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on worker-1 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/worker-2/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on worker-2 are stale: kube-proxy can’t reach the API server."}
+            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 stopped.","fact":{"kind":"component","host":"cp-1","name":"etcd","change":"stopped"}},
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: etcd has no quorum. No backends are left.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":0,"cause":"no quorum"}
+            },
+            {
+              "subject": "rules/cp-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/cp-2/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-2 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-2","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/cp-3/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-3 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-3","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/worker-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on worker-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-1","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/worker-2/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on worker-2 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-2","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            }
           ]
         },
         {
           "atUs": 469000000,
-          "health": {"api":{"level":"down","reason":"etcd isn’t running"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"etcd-stopped"}},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 began shutting down."},
-            {"subject":"kube-apiserver on cp-3","rank":4,"text":"kube-apiserver on cp-3 began shutting down."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 began shutting down.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"shutting-down"}
+            },
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 4,
+              "text": "kube-apiserver on cp-3 began shutting down.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"shutting-down"}
+            }
           ]
         },
         {
           "atUs": 478598842,
-          "health": {"api":{"level":"down","reason":"etcd isn’t running"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"etcd-stopped"}},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is starting."},
-            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 is starting."},
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 is starting."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 is starting."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 is starting."},
-            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 is starting."},
-            {"subject":"kube-controller-manager on cp-2","rank":4,"text":"kube-controller-manager on cp-2 is starting."},
-            {"subject":"kube-scheduler on cp-2","rank":4,"text":"kube-scheduler on cp-2 is starting."},
-            {"subject":"kube-apiserver on cp-3","rank":4,"text":"kube-apiserver on cp-3 is starting."},
-            {"subject":"etcd on cp-3","rank":4,"text":"etcd on cp-3 is starting."},
-            {"subject":"kube-controller-manager on cp-3","rank":4,"text":"kube-controller-manager on cp-3 is starting."},
-            {"subject":"kube-scheduler on cp-3","rank":4,"text":"kube-scheduler on cp-3 is starting."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            },
+            {"subject":"etcd on cp-1","rank":4,"text":"etcd on cp-1 is starting.","fact":{"kind":"component","host":"cp-1","name":"etcd","change":"starting"}},
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"starting"}
+            },
+            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 is starting.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"starting"}},
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 4,
+              "text": "kube-scheduler on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"starting"}
+            },
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 4,
+              "text": "kube-apiserver on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"starting"}
+            },
+            {"subject":"etcd on cp-3","rank":4,"text":"etcd on cp-3 is starting.","fact":{"kind":"component","host":"cp-3","name":"etcd","change":"starting"}},
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 4,
+              "text": "kube-scheduler on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 479000000,
-          "health": {"api":{"level":"down","reason":"no API server is running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1","isEverywhere":true},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"quorum","rank":3,"text":"etcd has quorum: 3 of 3 members available.","label":"quorum back"},
-            {"subject":"etcd on cp-1","rank":0,"text":"etcd on cp-1 is running."},
-            {"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running."},
-            {"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is running."}
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd has quorum: 3 of 3 members available.",
+              "label": "quorum back",
+              "fact": {"kind":"quorum","change":"regained","available":3,"members":3}
+            },
+            {"subject":"etcd on cp-1","rank":0,"text":"etcd on cp-1 is running.","fact":{"kind":"component","host":"cp-1","name":"etcd","change":"running"}},
+            {"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"running"}},
+            {"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is running.","fact":{"kind":"component","host":"cp-3","name":"etcd","change":"running"}}
           ]
         },
         {
           "atUs": 480000000,
-          "health": {"api":{"level":"down","reason":"no API server is running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1","isEverywhere":true},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"leader/etcd","rank":2,"text":"cp-3 was elected etcd leader for term 2.","label":"new etcd leader"},
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is running, but can’t use the API."},
-            {"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is running, but can’t use the API."}
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-3 was elected etcd leader for term 2.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"etcd","hasPeers":true,"term":2}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"cut-off"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-3 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 0,
+              "text": "kube-scheduler on cp-3 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 481000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."},
-            {"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."},
-            {"subject":"kube-apiserver on cp-3","rank":0,"text":"kube-apiserver on cp-3 is running."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"running"}
+            },
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 0,
+              "text": "kube-apiserver on cp-3 is running.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"running"}
+            }
           ]
         },
         {
           "atUs": 484000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up."}]
+          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up.","fact":{"kind":"backend","host":"cp-3","isUp":true,"backends":3,"backendsUp":1}}]
         },
         {
           "atUs": 485000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":3,"backendsUp":2}}]
         },
         {
           "atUs": 486000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":3,"backendsUp":3}}]
         },
         {
           "atUs": 498000000,
@@ -4348,15 +4780,22 @@ noticed:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":true}
             },
-            {"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-3 acquired the Lease and is now the leader.","label":"new scheduler leader"}
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-3 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"kube-scheduler","hasPeers":true}
+            }
           ]
         },
         {
           "atUs": 507000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"orphan-stop/worker-2","rank":0,"text":"The kubelet on worker-2 stopped web-2."}]
+          "events": [{"subject":"orphan-stop/worker-2","rank":0,"text":"The kubelet on worker-2 stopped web-2.","fact":{"kind":"orphan-stopped","host":"worker-2","pod":"web-2"}}]
         }
       ],
       "inputs": [
@@ -4567,7 +5006,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"idle"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

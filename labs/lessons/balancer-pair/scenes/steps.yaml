@@ -230,7 +230,7 @@ holder:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -822,7 +822,7 @@ taken-over:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1209,13 +1209,16 @@ taken-over:
         {"atUs":31999999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 32000000,
-          "health": {"api":{"level":"down","reason":"no reachable load balancer holds the virtual IP"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"power/lb-1","rank":4,"text":"lb-1 powered off."},{"subject":"virtual-ip","rank":2,"text":"No load balancer holds the virtual IP."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"no-virtual-ip"}},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"power/lb-1","rank":4,"text":"lb-1 powered off.","fact":{"kind":"power","hosts":["lb-1"],"isOn":false}},
+            {"subject":"virtual-ip","rank":2,"text":"No load balancer holds the virtual IP.","fact":{"kind":"virtual-ip","holders":[],"isMoved":false}}
+          ]
         },
         {
           "atUs": 36000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"virtual-ip","rank":2,"text":"lb-2 took the virtual IP.","label":"virtual IP moved"}]
+          "events": [{"subject":"virtual-ip","rank":2,"text":"lb-2 took the virtual IP.","label":"virtual IP moved","fact":{"kind":"virtual-ip","holders":["lb-2"],"isMoved":true}}]
         }
       ],
       "inputs": [
@@ -1458,7 +1461,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -205,7 +205,7 @@ one-left:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -574,7 +574,7 @@ one-left:
           "3": {"pods":{"1":{"etcd":{"commitIndex":483,"appliedIndex":483,"revision":446}}}},
           "4": {"pods":{"1":{"etcd":{"commitIndex":483,"appliedIndex":483,"revision":446}},"3":{"scheduler":{"isLeader":false}}}}
         },
-        "cluster": {"components":{"11":{"leaseExpiryUs":41873448},"18":{"role":"standby","leaseExpiryUs":45071073}}}
+        "cluster": {"components":{"18":{"role":"standby","leaseExpiryUs":45071073}}}
       },
       "entries": [
         {"atUs":28679999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
@@ -582,38 +582,84 @@ one-left:
           "atUs": 28682799,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was removed."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"The kube-apiserver manifest on cp-2 was removed."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":false}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-2 was removed.",
+              "fact": {"kind":"manifest","host":"cp-2","name":"kube-apiserver","isPresent":false}
+            }
           ]
         },
         {
           "atUs": 29000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-1 and cp-2","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-1","cp-2"]},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"web","isServed":true,"level":"up"}
           },
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 began shutting down."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 began shutting down.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"shutting-down"}
+            }
           ]
         },
         {
           "atUs": 35000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is stopped.","label":"cp-1 marked down"},
-            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: its API server is stopped.","label":"cp-2 marked down"}
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is shutting down.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":1,"cause":"shutting down"}
+            },
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: its API server is shutting down.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":1,"cause":"shutting down"}
+            }
           ]
         },
         {
           "atUs": 40000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":2,"text":"kube-scheduler on cp-1 exited and is waiting to be restarted."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 41000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -834,7 +880,7 @@ list:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1215,30 +1261,63 @@ list:
           "atUs": 46692735,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was restored."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"The kube-apiserver manifest on cp-2 was restored."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":true}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-2 was restored.",
+              "fact": {"kind":"manifest","host":"cp-2","name":"kube-apiserver","isPresent":true}
+            }
           ]
         },
         {
           "atUs": 59000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is starting."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 is starting."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 61000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."},
-            {"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"running"}
+            }
           ]
         },
         {
           "atUs": 65000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."},{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]
+          "events": [
+            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":3,"backendsUp":3}},
+            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":3,"backendsUp":3}}
+          ]
         }
       ],
       "inputs": [
@@ -1459,7 +1538,7 @@ frozen:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1899,18 +1978,36 @@ frozen:
         {"atUs":89699999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 89701389,
-          "health": {"api":{"level":"partial","reason":"the API server on cp-2 is frozen","subject":"cp-2/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 is frozen: the process exists but doesn’t respond."}]
+          "health": {
+            "api": {"level":"partial","obstacle":{"kind":"frozen","server":"kube-apiserver","host":"cp-2"},"subject":"cp-2/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 is frozen: the process exists but doesn’t respond.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"frozen"}
+            }
+          ]
         },
         {
           "atUs": 101000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: its API server is frozen.","label":"cp-2 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: its API server is frozen.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":2,"cause":"frozen"}
+            }
+          ]
         },
         {
           "atUs": 141000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"node/cp-2","rank":2,"text":"Node cp-2 is NotReady.","label":"cp-2 NotReady"}]
+          "events": [{"subject":"node/cp-2","rank":2,"text":"Node cp-2 is NotReady.","label":"cp-2 NotReady","fact":{"kind":"node","host":"cp-2","change":"not-ready"}}]
         }
       ],
       "inputs": [
@@ -2120,7 +2217,7 @@ dark:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2508,7 +2605,7 @@ dark:
       "actions": [{"atUs":43688113,"request":"create configmaps/one-is-enough","status":201,"kind":"ConfigMap","namespace":"default","name":"one-is-enough","subresource":""}],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
     "outputs": [
       [
         "kubectl get nodes --request-timeout=5s",
@@ -2540,68 +2637,144 @@ dark:
         {"atUs":207709999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 207710000,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"power/lb","rank":4,"text":"lb powered off."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"power/lb","rank":4,"text":"lb powered off.","fact":{"kind":"power","hosts":["lb"],"isOn":false}}]
         },
         {
           "atUs": 256000000,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"node/worker-2","rank":2,"text":"Node worker-2 is NotReady.","label":"worker-2 NotReady"},
+            {
+              "subject": "node/worker-2",
+              "rank": 2,
+              "text": "Node worker-2 is NotReady.",
+              "label": "worker-2 NotReady",
+              "fact": {"kind":"node","host":"worker-2","change":"not-ready"}
+            },
             {
               "subject": "rules/cp-1/kube-system/kube-dns",
               "rank": 2,
-              "text": "The rules for Service kube-system/kube-dns on cp-1 are stale: kube-proxy can’t reach the API server."
+              "text": "The rules for Service kube-system/kube-dns on cp-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"kube-system","name":"kube-dns","drift":{"rules":"stale","proxy":"no API"}}
             },
             {
               "subject": "rules/cp-2/kube-system/kube-dns",
               "rank": 2,
-              "text": "The rules for Service kube-system/kube-dns on cp-2 are stale: kube-proxy can’t reach the API server."
+              "text": "The rules for Service kube-system/kube-dns on cp-2 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-2","namespace":"kube-system","name":"kube-dns","drift":{"rules":"stale","proxy":"no API"}}
             },
             {
               "subject": "rules/cp-3/kube-system/kube-dns",
               "rank": 2,
-              "text": "The rules for Service kube-system/kube-dns on cp-3 are stale: kube-proxy can’t reach the API server."
+              "text": "The rules for Service kube-system/kube-dns on cp-3 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-3","namespace":"kube-system","name":"kube-dns","drift":{"rules":"stale","proxy":"no API"}}
             },
             {
               "subject": "rules/worker-1/kube-system/kube-dns",
               "rank": 2,
-              "text": "The rules for Service kube-system/kube-dns on worker-1 are stale: kube-proxy can’t reach the API server."
+              "text": "The rules for Service kube-system/kube-dns on worker-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-1","namespace":"kube-system","name":"kube-dns","drift":{"rules":"stale","proxy":"no API"}}
             },
             {
               "subject": "rules/worker-2/kube-system/kube-dns",
               "rank": 2,
-              "text": "The rules for Service kube-system/kube-dns on worker-2 are stale: kube-proxy can’t reach the API server."
+              "text": "The rules for Service kube-system/kube-dns on worker-2 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-2","namespace":"kube-system","name":"kube-dns","drift":{"rules":"stale","proxy":"no API"}}
             },
-            {"subject":"pod/default/web-2","rank":1,"text":"Pod web-2 on worker-2 will be evicted in about 5 minutes, with no controller to replace it."},
+            {
+              "subject": "pod/default/web-2",
+              "rank": 1,
+              "text": "Pod web-2 on worker-2 will be evicted in about 5 minutes, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-2","count":1,"change":"eviction-due","node":"worker-2","isBare":true,"seconds":300}
+            },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-nltkv",
               "rank": 1,
-              "text": "Pod kube-system/coredns-5f666556b4-nltkv on worker-2 will be evicted in about 5 minutes."
+              "text": "Pod kube-system/coredns-5f666556b4-nltkv on worker-2 will be evicted in about 5 minutes.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-nltkv",
+                "count": 1,
+                "change": "eviction-due",
+                "node": "worker-2",
+                "isBare": false,
+                "seconds": 300,
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
             },
-            {"subject":"ready/Deployment/kube-system/coredns","rank":0,"text":"Deployment kube-system/coredns has 1 of 2 pods ready."},
-            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 1 ready endpoint."}
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 0,
+              "text": "Deployment kube-system/coredns has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":1,"desired":2}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 0,
+              "text": "Service kube-system/kube-dns has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":1}
+            }
           ]
         },
         {
           "atUs": 261000000,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is NotReady.","label":"worker-1 NotReady"},
-            {"subject":"service/kube-system/kube-dns","rank":2,"text":"Service kube-system/kube-dns has no ready endpoints."},
-            {"subject":"pod/default/web-1","rank":0,"text":"Pod web-1 was marked not ready."},
-            {"subject":"ready/Deployment/kube-system/coredns","rank":0,"text":"Deployment kube-system/coredns has 0 of 2 pods ready."}
+            {
+              "subject": "node/worker-1",
+              "rank": 2,
+              "text": "Node worker-1 is NotReady.",
+              "label": "worker-1 NotReady",
+              "fact": {"kind":"node","host":"worker-1","change":"not-ready"}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 2,
+              "text": "Service kube-system/kube-dns has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":0}
+            },
+            {
+              "subject": "pod/default/web-1",
+              "rank": 0,
+              "text": "Pod web-1 was marked not ready.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"unready"}
+            },
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 0,
+              "text": "Deployment kube-system/coredns has 0 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":0,"desired":2}
+            }
           ]
         },
         {
           "atUs": 266000000,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/web-1","rank":1,"text":"Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it."},
+            {
+              "subject": "pod/default/web-1",
+              "rank": 1,
+              "text": "Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"eviction-due","node":"worker-1","isBare":true,"seconds":300}
+            },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-5xnf5",
               "rank": 1,
-              "text": "Pod kube-system/coredns-5f666556b4-5xnf5 on worker-1 will be evicted in about 5 minutes."
+              "text": "Pod kube-system/coredns-5f666556b4-5xnf5 on worker-1 will be evicted in about 5 minutes.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-5xnf5",
+                "count": 1,
+                "change": "eviction-due",
+                "node": "worker-1",
+                "isBare": false,
+                "seconds": 300,
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
             }
           ]
         }
@@ -2814,7 +2987,7 @@ given-up:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3238,7 +3411,7 @@ given-up:
       "actions": [{"atUs":43688113,"request":"create configmaps/one-is-enough","status":201,"kind":"ConfigMap","namespace":"default","name":"one-is-enough","subresource":""}],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
+    "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
     "outputs": [
       ["sleep 360","\r"],
       [
@@ -3260,49 +3433,133 @@ given-up:
         }
       },
       "entries": [
-        {"atUs":285719999,"health":{"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
+        {
+          "atUs": 285719999,
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": []
+        },
         {
           "atUs": 556000000,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/web-2","rank":2,"text":"Pod web-2 was evicted from worker-2, with no controller to replace it.","label":"pods evicted"},
-            {"subject":"pod/kube-system/coredns-5f666556b4-nltkv","rank":2,"text":"Pod kube-system/coredns-5f666556b4-nltkv was evicted from worker-2."},
+            {
+              "subject": "pod/default/web-2",
+              "rank": 2,
+              "text": "Pod web-2 was evicted from worker-2, with no controller to replace it.",
+              "label": "pods evicted",
+              "fact": {"kind":"pod","namespace":"default","name":"web-2","count":1,"change":"evicted","node":"worker-2","isBare":true,"evictedPods":2}
+            },
+            {
+              "subject": "pod/kube-system/coredns-5f666556b4-nltkv",
+              "rank": 2,
+              "text": "Pod kube-system/coredns-5f666556b4-nltkv was evicted from worker-2.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-nltkv",
+                "count": 1,
+                "change": "evicted",
+                "node": "worker-2",
+                "isBare": false,
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
+            },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-xpv54",
               "rank": 1,
               "text": "Pod kube-system/coredns-5f666556b4-xpv54 was created and assigned to cp-1.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"coredns-5f666556b4-xpv54","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-xpv54",
+                "count": 1,
+                "change": "created",
+                "node": "cp-1",
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
             }
           ]
         },
         {
           "atUs": 566000000,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/web-1","rank":2,"text":"Pod web-1 was evicted from worker-1, with no controller to replace it.","label":"pods evicted"},
-            {"subject":"pod/kube-system/coredns-5f666556b4-5xnf5","rank":2,"text":"Pod kube-system/coredns-5f666556b4-5xnf5 was evicted from worker-1."},
+            {
+              "subject": "pod/default/web-1",
+              "rank": 2,
+              "text": "Pod web-1 was evicted from worker-1, with no controller to replace it.",
+              "label": "pods evicted",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"evicted","node":"worker-1","isBare":true,"evictedPods":2}
+            },
+            {
+              "subject": "pod/kube-system/coredns-5f666556b4-5xnf5",
+              "rank": 2,
+              "text": "Pod kube-system/coredns-5f666556b4-5xnf5 was evicted from worker-1.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-5xnf5",
+                "count": 1,
+                "change": "evicted",
+                "node": "worker-1",
+                "isBare": false,
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
+            },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-twm7x",
               "rank": 1,
               "text": "Pod kube-system/coredns-5f666556b4-twm7x was created and assigned to cp-2.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"coredns-5f666556b4-twm7x","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-twm7x",
+                "count": 1,
+                "change": "created",
+                "node": "cp-2",
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
             }
           ]
         },
         {
           "atUs": 567000000,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
           "events": [
-            {"subject":"service/kube-system/kube-dns","rank":1,"text":"Service kube-system/kube-dns has 1 ready endpoint."},
-            {"subject":"ready/Deployment/kube-system/coredns","rank":0,"text":"Deployment kube-system/coredns has 1 of 2 pods ready."}
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 1,
+              "text": "Service kube-system/kube-dns has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":1}
+            },
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 0,
+              "text": "Deployment kube-system/coredns has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":1,"desired":2}
+            }
           ]
         },
         {
           "atUs": 577000000,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
           "events": [
-            {"subject":"ready/Deployment/kube-system/coredns","rank":1,"text":"Deployment kube-system/coredns has 2 of 2 pods ready."},
-            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 1,
+              "text": "Deployment kube-system/coredns has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":2,"desired":2,"isReplaced":true}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 0,
+              "text": "Service kube-system/kube-dns has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":2}
+            }
           ]
         }
       ],
@@ -3520,7 +3777,7 @@ returned:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3899,28 +4156,44 @@ returned:
       "entries": [
         {
           "atUs": 648729999,
-          "health": {"api":{"level":"down","reason":"lb is powered off","subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"powered-off","host":"lb"},"subject":"lb"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
           "events": []
         },
         {
           "atUs": 648730000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
-          "events": [{"subject":"power/lb","rank":4,"text":"lb powered on."}]
+          "events": [{"subject":"power/lb","rank":4,"text":"lb powered on.","fact":{"kind":"power","hosts":["lb"],"isOn":true}}]
         },
         {
           "atUs": 650000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
-          "events": [{"subject":"node/worker-2","rank":2,"text":"Node worker-2 is Ready.","label":"worker-2 Ready"}]
+          "events": [{"subject":"node/worker-2","rank":2,"text":"Node worker-2 is Ready.","label":"worker-2 Ready","fact":{"kind":"node","host":"worker-2","change":"ready"}}]
         },
         {
           "atUs": 651000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isEvicted":true,"isServed":true,"level":"up"}},
-          "events": [{"subject":"stopped/worker-1","rank":1,"text":"The kubelet on worker-1 stopped the evicted pods."}]
+          "events": [{"subject":"stopped/worker-1","rank":1,"text":"The kubelet on worker-1 stopped the evicted pods.","fact":{"kind":"evicted-stopped","host":"worker-1"}}]
         },
-        {"atUs":653000000,"health":{"api":{"level":"up"}},"events":[{"subject":"stopped/worker-2","rank":1,"text":"The kubelet on worker-2 stopped the evicted pods."}]},
-        {"atUs":656000000,"health":{"api":{"level":"up"}},"events":[{"subject":"stopped/worker-1","rank":1,"text":"The kubelet on worker-1 stopped the evicted pods."}]},
-        {"atUs":658000000,"health":{"api":{"level":"up"}},"events":[{"subject":"stopped/worker-2","rank":1,"text":"The kubelet on worker-2 stopped the evicted pods."}]},
-        {"atUs":662000000,"health":{"api":{"level":"up"}},"events":[{"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready"}]}
+        {
+          "atUs": 653000000,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"stopped/worker-2","rank":1,"text":"The kubelet on worker-2 stopped the evicted pods.","fact":{"kind":"evicted-stopped","host":"worker-2"}}]
+        },
+        {
+          "atUs": 656000000,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"stopped/worker-1","rank":1,"text":"The kubelet on worker-1 stopped the evicted pods.","fact":{"kind":"evicted-stopped","host":"worker-1"}}]
+        },
+        {
+          "atUs": 658000000,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"stopped/worker-2","rank":1,"text":"The kubelet on worker-2 stopped the evicted pods.","fact":{"kind":"evicted-stopped","host":"worker-2"}}]
+        },
+        {
+          "atUs": 662000000,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready","fact":{"kind":"node","host":"worker-1","change":"ready"}}]
+        }
       ],
       "inputs": [
         {"atUs":648730000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"lb"}},"isAtPrompt":true},

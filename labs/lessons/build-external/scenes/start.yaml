@@ -108,7 +108,7 @@ start:
         {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-1","name":"kube-apiserver"},"status":"idle"},
         {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"idle"}
       ],
-      "etcd": {"members":0,"available":0,"hasQuorum":false},
+      "etcd": {"members":0,"available":0,"needed":1,"hasQuorum":false},
       "nodes": [],
       "workloads": [],
       "pods": [],

@@ -111,7 +111,7 @@ kubelets:
         {"from":{"host":"etcd-2","name":"kubelet"},"to":{"host":"etcd-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"etcd-3","name":"kubelet"},"to":{"host":"etcd-3","name":"containerd"},"status":"ok"}
       ],
-      "etcd": {"members":0,"available":0,"hasQuorum":false},
+      "etcd": {"members":0,"available":0,"needed":1,"hasQuorum":false},
       "nodes": [],
       "workloads": [],
       "pods": [],
@@ -150,9 +150,9 @@ kubelets:
           "atUs": 22383857,
           "health": {},
           "events": [
-            {"subject":"kubelet on etcd-1","rank":0,"text":"kubelet on etcd-1 is running."},
-            {"subject":"kubelet on etcd-2","rank":0,"text":"kubelet on etcd-2 is running."},
-            {"subject":"kubelet on etcd-3","rank":0,"text":"kubelet on etcd-3 is running."}
+            {"subject":"kubelet on etcd-1","rank":0,"text":"kubelet on etcd-1 is running.","fact":{"kind":"component","host":"etcd-1","name":"kubelet","change":"running"}},
+            {"subject":"kubelet on etcd-2","rank":0,"text":"kubelet on etcd-2 is running.","fact":{"kind":"component","host":"etcd-2","name":"kubelet","change":"running"}},
+            {"subject":"kubelet on etcd-3","rank":0,"text":"kubelet on etcd-3 is running.","fact":{"kind":"component","host":"etcd-3","name":"kubelet","change":"running"}}
           ]
         }
       ],
@@ -281,7 +281,7 @@ certificates:
         {"from":{"host":"etcd-2","name":"kubelet"},"to":{"host":"etcd-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"etcd-3","name":"kubelet"},"to":{"host":"etcd-3","name":"containerd"},"status":"ok"}
       ],
-      "etcd": {"members":0,"available":0,"hasQuorum":false},
+      "etcd": {"members":0,"available":0,"needed":1,"hasQuorum":false},
       "nodes": [],
       "workloads": [],
       "pods": [],
@@ -503,7 +503,7 @@ members:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [],
       "workloads": [],
       "pods": [
@@ -633,13 +633,22 @@ members:
       },
       "entries": [
         {"atUs":28449999,"health":{},"events":[]},
-        {"atUs":28451369,"health":{},"events":[{"subject":"etcd on etcd-1","rank":0,"text":"etcd on etcd-1 is starting."}]},
+        {
+          "atUs": 28451369,
+          "health": {},
+          "events": [{"subject":"etcd on etcd-1","rank":0,"text":"etcd on etcd-1 is starting.","fact":{"kind":"component","host":"etcd-1","name":"etcd","change":"starting"}}]
+        },
         {
           "atUs": 29000000,
           "health": {},
           "events": [
-            {"subject":"quorum","rank":3,"text":"etcd is waiting for a quorum: 1 of 3 members available."},
-            {"subject":"etcd on etcd-1","rank":0,"text":"etcd on etcd-1 is running."}
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd is waiting for a quorum: 1 of 3 members available.",
+              "fact": {"kind":"quorum","change":"waiting","available":1,"members":3}
+            },
+            {"subject":"etcd on etcd-1","rank":0,"text":"etcd on etcd-1 is running.","fact":{"kind":"component","host":"etcd-1","name":"etcd","change":"running"}}
           ]
         }
       ],
@@ -820,7 +829,7 @@ init:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1193,75 +1202,187 @@ init:
           "atUs": 52000000,
           "health": {},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is starting."},
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is starting."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is starting."},
-            {"subject":"kubelet on cp-1","rank":0,"text":"kubelet on cp-1 is running."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            },
+            {"subject":"kubelet on cp-1","rank":0,"text":"kubelet on cp-1 is running.","fact":{"kind":"component","host":"cp-1","name":"kubelet","change":"running"}}
           ]
         },
         {
           "atUs": 53000000,
           "health": {},
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
-        {"atUs":54000000,"health":{},"events":[{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}]},
+        {
+          "atUs": 54000000,
+          "health": {},
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            }
+          ]
+        },
         {
           "atUs": 54578947,
           "health": {},
           "events": [
-            {"subject":"Deployment/kube-system/coredns","rank":4,"text":"Deployment kube-system/coredns was created."},
-            {"subject":"DaemonSet/kube-system/kube-proxy","rank":4,"text":"DaemonSet kube-system/kube-proxy was created."},
-            {"subject":"service/default/kubernetes","rank":4,"text":"Service kubernetes was created with ClusterIP 10.96.0.1."},
-            {"subject":"service/kube-system/kube-dns","rank":4,"text":"Service kube-system/kube-dns was created with ClusterIP 10.96.0.10."},
-            {"subject":"taint/cp-1","rank":2,"text":"Node cp-1 was tainted node-role.kubernetes.io/control-plane:NoSchedule."},
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is starting."}
+            {
+              "subject": "Deployment/kube-system/coredns",
+              "rank": 4,
+              "text": "Deployment kube-system/coredns was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"kube-system","name":"coredns","change":"created"}
+            },
+            {
+              "subject": "DaemonSet/kube-system/kube-proxy",
+              "rank": 4,
+              "text": "DaemonSet kube-system/kube-proxy was created.",
+              "fact": {"kind":"workload","type":"DaemonSet","namespace":"kube-system","name":"kube-proxy","change":"created"}
+            },
+            {
+              "subject": "service/default/kubernetes",
+              "rank": 4,
+              "text": "Service kubernetes was created with ClusterIP 10.96.0.1.",
+              "fact": {"kind":"service","namespace":"default","name":"kubernetes","change":"created","clusterIP":"10.96.0.1"}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 4,
+              "text": "Service kube-system/kube-dns was created with ClusterIP 10.96.0.10.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"created","clusterIP":"10.96.0.10"}
+            },
+            {
+              "subject": "taint/cp-1",
+              "rank": 2,
+              "text": "Node cp-1 was tainted node-role.kubernetes.io/control-plane:NoSchedule.",
+              "fact": {"kind":"taint","host":"cp-1","taint":"node-role.kubernetes.io/control-plane:NoSchedule","isAdded":true}
+            },
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 55000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"}},
           "events": [
-            {"subject":"rules/cp-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-1 are missing: kube-proxy is absent."},
-            {"subject":"rules/cp-1/kube-system/kube-dns","rank":2,"text":"The rules for Service kube-system/kube-dns on cp-1 are missing: kube-proxy is absent."}
+            {
+              "subject": "rules/cp-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-1 are missing: kube-proxy isn’t set up.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"default","name":"kubernetes","drift":{"rules":"missing","proxy":"absent"}}
+            },
+            {
+              "subject": "rules/cp-1/kube-system/kube-dns",
+              "rank": 2,
+              "text": "The rules for Service kube-system/kube-dns on cp-1 are missing: kube-proxy isn’t set up.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"kube-system","name":"kube-dns","drift":{"rules":"missing","proxy":"absent"}}
+            }
           ]
         },
         {
           "atUs": 56000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"}},
           "events": [
             {
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":true}
             },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-pwdc9",
               "rank": 1,
               "text": "2 pods in kube-system were created, with no node yet.",
-              "pod": {"change":"created","count":2,"namespace":"kube-system","name":"coredns-5f666556b4-pwdc9","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"coredns-5f666556b4-pwdc9","count":2,"change":"created","owner":"coredns","replicaSet":"coredns-5f666556b4"}
             }
           ]
         },
         {
           "atUs": 57000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"}},
           "events": [
-            {"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader.","label":"new scheduler leader"},
-            {"subject":"pod/kube-system/coredns-5f666556b4-pwdc9","rank":1,"text":"2 pods in kube-system can’t be scheduled: node(s) had untolerated taint(s)."},
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is starting."}
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":true}
+            },
+            {
+              "subject": "pod/kube-system/coredns-5f666556b4-pwdc9",
+              "rank": 1,
+              "text": "2 pods in kube-system can’t be scheduled: node(s) had untolerated taint(s).",
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-pwdc9",
+                "count": 2,
+                "change": "unschedulable",
+                "reasons": ["node(s) had untolerated taint(s)"],
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
+            },
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 58617325,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"DaemonSet/kube-system/lab-cni","rank":4,"text":"DaemonSet kube-system/lab-cni was created."},
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."},
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is running."}
+            {
+              "subject": "DaemonSet/kube-system/lab-cni",
+              "rank": 4,
+              "text": "DaemonSet kube-system/lab-cni was created.",
+              "fact": {"kind":"workload","type":"DaemonSet","namespace":"kube-system","name":"lab-cni","change":"created"}
+            },
+            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":2,"backendsUp":1}},
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"running"}
+            }
           ]
         },
         {
@@ -1272,16 +1393,27 @@ init:
               "subject": "pod/kube-system/lab-cni-xfkvf",
               "rank": 1,
               "text": "Pod kube-system/lab-cni-xfkvf was created and assigned to cp-1.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"lab-cni-xfkvf","owner":"lab-cni"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"lab-cni-xfkvf","count":1,"change":"created","node":"cp-1","owner":"lab-cni"}
             }
           ]
         },
         {
           "atUs": 60000000,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"ready/DaemonSet/kube-system/lab-cni","rank":1,"text":"DaemonSet kube-system/lab-cni has 1 of 1 pod ready."}]
+          "events": [
+            {
+              "subject": "ready/DaemonSet/kube-system/lab-cni",
+              "rank": 1,
+              "text": "DaemonSet kube-system/lab-cni has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"kube-system","name":"lab-cni","ready":1,"desired":1}
+            }
+          ]
         },
-        {"atUs":66275704,"health":{"api":{"level":"up"}},"events":[{"subject":"node/cp-1","rank":2,"text":"Node cp-1 is Ready.","label":"cp-1 Ready"}]}
+        {
+          "atUs": 66275704,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"node/cp-1","rank":2,"text":"Node cp-1 is Ready.","label":"cp-1 Ready","fact":{"kind":"node","host":"cp-1","change":"ready"}}]
+        }
       ],
       "inputs": [
         {
@@ -1496,7 +1628,7 @@ join:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1921,31 +2053,67 @@ join:
           "atUs": 70000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is starting."},
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is starting."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is starting."},
-            {"subject":"kubelet on cp-2","rank":0,"text":"kubelet on cp-2 is running."}
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"starting"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"starting"}
+            },
+            {"subject":"kubelet on cp-2","rank":0,"text":"kubelet on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"kubelet","change":"running"}}
           ]
         },
         {
           "atUs": 71000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is running, but can’t use the API."}
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
-        {"atUs":72000000,"health":{"api":{"level":"up"}},"events":[{"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."}]},
+        {
+          "atUs": 72000000,
+          "health": {"api":{"level":"up"}},
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"running"}
+            }
+          ]
+        },
         {
           "atUs": 73000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"node/cp-2","rank":2,"text":"Node cp-2 registered with the API server."},
+            {"subject":"node/cp-2","rank":2,"text":"Node cp-2 registered with the API server.","fact":{"kind":"node","host":"cp-2","change":"registered"}},
             {
               "subject": "pod/kube-system/lab-cni-sb2kd",
               "rank": 1,
               "text": "Pod kube-system/lab-cni-sb2kd was created and assigned to cp-2.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"lab-cni-sb2kd","owner":"lab-cni"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"lab-cni-sb2kd","count":1,"change":"created","node":"cp-2","owner":"lab-cni"}
             }
           ]
         },
@@ -1953,43 +2121,92 @@ join:
           "atUs": 73343852,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"taint/cp-2","rank":2,"text":"Node cp-2 was tainted node-role.kubernetes.io/control-plane:NoSchedule."},
-            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is starting."}
+            {
+              "subject": "taint/cp-2",
+              "rank": 2,
+              "text": "Node cp-2 was tainted node-role.kubernetes.io/control-plane:NoSchedule.",
+              "fact": {"kind":"taint","host":"cp-2","taint":"node-role.kubernetes.io/control-plane:NoSchedule","isAdded":true}
+            },
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
-        {"atUs":73861973,"health":{"api":{"level":"up"}},"events":[{"subject":"kubelet on worker-1","rank":0,"text":"kubelet on worker-1 is running."}]},
+        {
+          "atUs": 73861973,
+          "health": {"api":{"level":"up"}},
+          "events": [
+            {
+              "subject": "kubelet on worker-1",
+              "rank": 0,
+              "text": "kubelet on worker-1 is running.",
+              "fact": {"kind":"component","host":"worker-1","name":"kubelet","change":"running"}
+            }
+          ]
+        },
         {
           "atUs": 74000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 registered with the API server."},
+            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 registered with the API server.","fact":{"kind":"node","host":"worker-1","change":"registered"}},
             {
               "subject": "pod/kube-system/lab-cni-dxzsc",
               "rank": 1,
               "text": "Pod kube-system/lab-cni-dxzsc was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"lab-cni-dxzsc","owner":"lab-cni"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"lab-cni-dxzsc","count":1,"change":"created","node":"worker-1","owner":"lab-cni"}
             },
-            {"subject":"kube-proxy on worker-1","rank":0,"text":"kube-proxy on worker-1 is starting."}
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 0,
+              "text": "kube-proxy on worker-1 is starting.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 75000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"ready/DaemonSet/kube-system/lab-cni","rank":1,"text":"DaemonSet kube-system/lab-cni has 3 of 3 pods ready."},
-            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is running."}
+            {
+              "subject": "ready/DaemonSet/kube-system/lab-cni",
+              "rank": 1,
+              "text": "DaemonSet kube-system/lab-cni has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"kube-system","name":"lab-cni","ready":3,"desired":3}
+            },
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"running"}
+            }
           ]
         },
         {
           "atUs": 76000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."},
-            {"subject":"kube-proxy on worker-1","rank":0,"text":"kube-proxy on worker-1 is running."}
+            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":2,"backendsUp":2}},
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 0,
+              "text": "kube-proxy on worker-1 is running.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"running"}
+            }
           ]
         },
-        {"atUs":84160757,"health":{"api":{"level":"up"}},"events":[{"subject":"node/cp-2","rank":2,"text":"Node cp-2 is Ready.","label":"cp-2 Ready"}]},
-        {"atUs":86000000,"health":{"api":{"level":"up"}},"events":[{"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready"}]}
+        {
+          "atUs": 84160757,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"node/cp-2","rank":2,"text":"Node cp-2 is Ready.","label":"cp-2 Ready","fact":{"kind":"node","host":"cp-2","change":"ready"}}]
+        },
+        {
+          "atUs": 86000000,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready","fact":{"kind":"node","host":"worker-1","change":"ready"}}]
+        }
       ],
       "inputs": [
         {"atUs":69280000,"input":{"type":"type","terminal":"workstation","text":"join=$(ssh cp-1 kubeadm token create --print-join-command)\r"},"isAtPrompt":true},
@@ -2178,7 +2395,7 @@ reset:
         {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-1","name":"kubelet"},"status":"ok"},
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-2","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":2,"hasQuorum":true},
+      "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2518,7 +2735,11 @@ reset:
       },
       "entries": [
         {"atUs":97169999,"health":{"api":{"level":"up"}},"events":[]},
-        {"atUs":97206217,"health":{"api":{"level":"up"}},"events":[{"subject":"reset/etcd-3","rank":4,"text":"etcd-3 was reset and is empty again."}]}
+        {
+          "atUs": 97206217,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"reset/etcd-3","rank":4,"text":"etcd-3 was reset and is empty again.","fact":{"kind":"reset","host":"etcd-3"}}]
+        }
       ],
       "inputs": [
         {"atUs":97170000,"input":{"type":"type","terminal":"workstation","text":"ssh etcd-3 kubeadm reset -f\r"},"isAtPrompt":true},
@@ -2712,7 +2933,7 @@ your-turn:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

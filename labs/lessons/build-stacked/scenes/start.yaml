@@ -89,7 +89,7 @@ start:
         {"host":"worker-2","name":"kube-proxy","status":"absent"}
       ],
       "connections": [],
-      "etcd": {"members":0,"available":0,"hasQuorum":false},
+      "etcd": {"members":0,"available":0,"needed":1,"hasQuorum":false},
       "nodes": [],
       "workloads": [],
       "pods": [],

@@ -98,7 +98,7 @@ packages:
         {"host":"worker-2","name":"kube-proxy","status":"absent"}
       ],
       "connections": [],
-      "etcd": {"members":0,"available":0,"hasQuorum":false},
+      "etcd": {"members":0,"available":0,"needed":1,"hasQuorum":false},
       "nodes": [],
       "workloads": [],
       "pods": [],
@@ -131,10 +131,26 @@ packages:
       "scene": {"atUs":9020000},
       "entries": [
         {"atUs":99999,"health":{},"events":[]},
-        {"atUs":3000000,"health":{},"events":[{"subject":"installed/cp-1","rank":0,"text":"The kubelet was installed on cp-1."}]},
-        {"atUs":5000000,"health":{},"events":[{"subject":"installed/cp-2","rank":0,"text":"The kubelet was installed on cp-2."}]},
-        {"atUs":7000000,"health":{},"events":[{"subject":"installed/cp-3","rank":0,"text":"The kubelet was installed on cp-3."}]},
-        {"atUs":9009449,"health":{},"events":[{"subject":"installed/worker-1","rank":0,"text":"The kubelet was installed on worker-1."}]}
+        {
+          "atUs": 3000000,
+          "health": {},
+          "events": [{"subject":"installed/cp-1","rank":0,"text":"The kubelet was installed on cp-1.","fact":{"kind":"kubelet-installed","host":"cp-1"}}]
+        },
+        {
+          "atUs": 5000000,
+          "health": {},
+          "events": [{"subject":"installed/cp-2","rank":0,"text":"The kubelet was installed on cp-2.","fact":{"kind":"kubelet-installed","host":"cp-2"}}]
+        },
+        {
+          "atUs": 7000000,
+          "health": {},
+          "events": [{"subject":"installed/cp-3","rank":0,"text":"The kubelet was installed on cp-3.","fact":{"kind":"kubelet-installed","host":"cp-3"}}]
+        },
+        {
+          "atUs": 9009449,
+          "health": {},
+          "events": [{"subject":"installed/worker-1","rank":0,"text":"The kubelet was installed on worker-1.","fact":{"kind":"kubelet-installed","host":"worker-1"}}]
+        }
       ],
       "inputs": [
         {
@@ -262,7 +278,7 @@ balancer:
         {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-2","name":"kube-apiserver"},"status":"idle"},
         {"from":{"host":"lb","name":"haproxy"},"to":{"host":"cp-3","name":"kube-apiserver"},"status":"idle"}
       ],
-      "etcd": {"members":0,"available":0,"hasQuorum":false},
+      "etcd": {"members":0,"available":0,"needed":1,"hasQuorum":false},
       "nodes": [],
       "workloads": [],
       "pods": [],
@@ -305,7 +321,18 @@ balancer:
       },
       "entries": [
         {"atUs":12019999,"health":{},"events":[]},
-        {"atUs":12022731,"health":{},"events":[{"subject":"backends/lb","rank":0,"text":"The load balancer lists cp-1, cp-2 and cp-3."}]}
+        {
+          "atUs": 12022731,
+          "health": {},
+          "events": [
+            {
+              "subject": "backends/lb",
+              "rank": 0,
+              "text": "The load balancer lists cp-1, cp-2 and cp-3.",
+              "fact": {"kind":"backend-list","host":"lb","backends":["cp-1","cp-2","cp-3"]}
+            }
+          ]
+        }
       ],
       "inputs": [
         {"atUs":12020000,"input":{"type":"type","terminal":"workstation","text":"ssh lb tail -n 17 /etc/haproxy/kubernetes.cfg.example\r"},"isAtPrompt":true},
@@ -452,7 +479,7 @@ init:
         {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -739,70 +766,185 @@ init:
           "atUs": 16000000,
           "health": {},
           "events": [
-            {"subject":"quorum","rank":3,"text":"etcd has started: 1 of 1 members available."},
-            {"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is starting."},
-            {"subject":"etcd on cp-1","rank":0,"text":"etcd on cp-1 is running."},
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is starting."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is starting."},
-            {"subject":"kubelet on cp-1","rank":0,"text":"kubelet on cp-1 is running."}
+            {"subject":"quorum","rank":3,"text":"etcd has started: 1 of 1 members available.","fact":{"kind":"quorum","change":"started","available":1,"members":1}},
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            },
+            {"subject":"etcd on cp-1","rank":0,"text":"etcd on cp-1 is running.","fact":{"kind":"component","host":"cp-1","name":"etcd","change":"running"}},
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            },
+            {"subject":"kubelet on cp-1","rank":0,"text":"kubelet on cp-1 is running.","fact":{"kind":"component","host":"cp-1","name":"kubelet","change":"running"}}
           ]
         },
         {
           "atUs": 17000000,
           "health": {},
           "events": [
-            {"subject":"leader/etcd","rank":2,"text":"cp-1 was elected etcd leader for term 2.","label":"new etcd leader"},
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-1 was elected etcd leader for term 2.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"etcd","hasPeers":true,"term":2}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
-        {"atUs":18000000,"health":{},"events":[{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}]},
+        {
+          "atUs": 18000000,
+          "health": {},
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            }
+          ]
+        },
         {
           "atUs": 18608009,
           "health": {},
           "events": [
-            {"subject":"Deployment/kube-system/coredns","rank":4,"text":"Deployment kube-system/coredns was created."},
-            {"subject":"DaemonSet/kube-system/kube-proxy","rank":4,"text":"DaemonSet kube-system/kube-proxy was created."},
-            {"subject":"service/default/kubernetes","rank":4,"text":"Service kubernetes was created with ClusterIP 10.96.0.1."},
-            {"subject":"service/kube-system/kube-dns","rank":4,"text":"Service kube-system/kube-dns was created with ClusterIP 10.96.0.10."},
-            {"subject":"taint/cp-1","rank":2,"text":"Node cp-1 was tainted node-role.kubernetes.io/control-plane:NoSchedule."},
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is starting."}
+            {
+              "subject": "Deployment/kube-system/coredns",
+              "rank": 4,
+              "text": "Deployment kube-system/coredns was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"kube-system","name":"coredns","change":"created"}
+            },
+            {
+              "subject": "DaemonSet/kube-system/kube-proxy",
+              "rank": 4,
+              "text": "DaemonSet kube-system/kube-proxy was created.",
+              "fact": {"kind":"workload","type":"DaemonSet","namespace":"kube-system","name":"kube-proxy","change":"created"}
+            },
+            {
+              "subject": "service/default/kubernetes",
+              "rank": 4,
+              "text": "Service kubernetes was created with ClusterIP 10.96.0.1.",
+              "fact": {"kind":"service","namespace":"default","name":"kubernetes","change":"created","clusterIP":"10.96.0.1"}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 4,
+              "text": "Service kube-system/kube-dns was created with ClusterIP 10.96.0.10.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"created","clusterIP":"10.96.0.10"}
+            },
+            {
+              "subject": "taint/cp-1",
+              "rank": 2,
+              "text": "Node cp-1 was tainted node-role.kubernetes.io/control-plane:NoSchedule.",
+              "fact": {"kind":"taint","host":"cp-1","taint":"node-role.kubernetes.io/control-plane:NoSchedule","isAdded":true}
+            },
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
-        {"atUs":18612256,"health":{"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"}},"events":[]},
+        {"atUs":18612256,"health":{"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"}},"events":[]},
         {
           "atUs": 19000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"}},
-          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader.","label":"new scheduler leader"}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"}},
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":true}
+            }
+          ]
         },
         {
           "atUs": 20000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"}},
           "events": [
-            {"subject":"rules/cp-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-1 are missing: kube-proxy is absent."},
-            {"subject":"rules/cp-1/kube-system/kube-dns","rank":2,"text":"The rules for Service kube-system/kube-dns on cp-1 are missing: kube-proxy is absent."}
+            {
+              "subject": "rules/cp-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-1 are missing: kube-proxy isn’t set up.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"default","name":"kubernetes","drift":{"rules":"missing","proxy":"absent"}}
+            },
+            {
+              "subject": "rules/cp-1/kube-system/kube-dns",
+              "rank": 2,
+              "text": "The rules for Service kube-system/kube-dns on cp-1 are missing: kube-proxy isn’t set up.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"kube-system","name":"kube-dns","drift":{"rules":"missing","proxy":"absent"}}
+            }
           ]
         },
         {
           "atUs": 21000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"}},
           "events": [
             {
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":true}
             },
-            {"subject":"pod/kube-system/coredns-5f666556b4-2jpbf","rank":1,"text":"2 pods in kube-system can’t be scheduled: node(s) had untolerated taint(s)."},
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is starting."}
+            {
+              "subject": "pod/kube-system/coredns-5f666556b4-2jpbf",
+              "rank": 1,
+              "text": "2 pods in kube-system can’t be scheduled: node(s) had untolerated taint(s).",
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-2jpbf",
+                "count": 2,
+                "change": "unschedulable",
+                "reasons": ["node(s) had untolerated taint(s)"],
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
+            },
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 22619400,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."},
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is running."}
+            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":3,"backendsUp":1}},
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"running"}
+            }
           ]
         }
       ],
@@ -961,7 +1103,7 @@ network:
         {"from":{"host":"cp-1","name":"kubelet"},"to":{"host":"cp-1","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"cp-1","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1444,7 +1586,7 @@ second:
         {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"ok"},
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":2,"available":2,"hasQuorum":true},
+      "etcd": {"members":2,"available":2,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1824,54 +1966,127 @@ second:
           "atUs": 35000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is starting."},
-            {"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is starting."},
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is starting."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is starting."},
-            {"subject":"kubelet on cp-2","rank":0,"text":"kubelet on cp-2 is running."},
-            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is starting."}
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"starting"}
+            },
+            {"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is starting.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"starting"}},
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"starting"}
+            },
+            {"subject":"kubelet on cp-2","rank":0,"text":"kubelet on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"kubelet","change":"running"}},
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 36000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"member/cp-2","rank":2,"text":"cp-2 joined etcd as a learner, without a vote."},
-            {"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is running, but can’t use the API."}
+            {"subject":"member/cp-2","rank":2,"text":"cp-2 joined etcd as a learner, without a vote.","fact":{"kind":"member","host":"cp-2","isVoter":false}},
+            {"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"running"}},
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 37000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"membership","rank":2,"text":"etcd now has 2 voting members."},
-            {"subject":"member/cp-2","rank":2,"text":"cp-2 was promoted to a voting etcd member."},
-            {"subject":"node/cp-2","rank":2,"text":"Node cp-2 registered with the API server."},
+            {"subject":"membership","rank":2,"text":"etcd now has 2 voting members.","fact":{"kind":"membership","members":2}},
+            {"subject":"member/cp-2","rank":2,"text":"cp-2 was promoted to a voting etcd member.","fact":{"kind":"member","host":"cp-2","isVoter":true}},
+            {"subject":"node/cp-2","rank":2,"text":"Node cp-2 registered with the API server.","fact":{"kind":"node","host":"cp-2","change":"registered"}},
             {
               "subject": "pod/kube-system/lab-cni-hl9rg",
               "rank": 1,
               "text": "Pod kube-system/lab-cni-hl9rg was created and assigned to cp-2.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"lab-cni-hl9rg","owner":"lab-cni"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"lab-cni-hl9rg","count":1,"change":"created","node":"cp-2","owner":"lab-cni"}
             },
-            {"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."},
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is running, but can’t use the API."},
-            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is starting."}
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"running"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 37658184,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"taint/cp-2","rank":2,"text":"Node cp-2 was tainted node-role.kubernetes.io/control-plane:NoSchedule."}]
+          "events": [
+            {
+              "subject": "taint/cp-2",
+              "rank": 2,
+              "text": "Node cp-2 was tainted node-role.kubernetes.io/control-plane:NoSchedule.",
+              "fact": {"kind":"taint","host":"cp-2","taint":"node-role.kubernetes.io/control-plane:NoSchedule","isAdded":true}
+            }
+          ]
         },
         {
           "atUs": 38000000,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"ready/DaemonSet/kube-system/lab-cni","rank":1,"text":"DaemonSet kube-system/lab-cni has 2 of 2 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/DaemonSet/kube-system/lab-cni",
+              "rank": 1,
+              "text": "DaemonSet kube-system/lab-cni has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"kube-system","name":"lab-cni","ready":2,"desired":2}
+            }
+          ]
         },
-        {"atUs":40000000,"health":{"api":{"level":"up"}},"events":[{"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is running."}]},
-        {"atUs":41000000,"health":{"api":{"level":"up"}},"events":[{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]},
-        {"atUs":47856226,"health":{"api":{"level":"up"}},"events":[{"subject":"node/cp-2","rank":2,"text":"Node cp-2 is Ready.","label":"cp-2 Ready"}]}
+        {
+          "atUs": 40000000,
+          "health": {"api":{"level":"up"}},
+          "events": [
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"running"}
+            }
+          ]
+        },
+        {
+          "atUs": 41000000,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":3,"backendsUp":2}}]
+        },
+        {
+          "atUs": 47856226,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"node/cp-2","rank":2,"text":"Node cp-2 is Ready.","label":"cp-2 Ready","fact":{"kind":"node","host":"cp-2","change":"ready"}}]
+        }
       ],
       "inputs": [
         {
@@ -2035,7 +2250,7 @@ two-members:
         {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"cp-2","name":"kubelet"},"status":"idle"},
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"failing"}
       ],
-      "etcd": {"members":2,"available":1,"hasQuorum":false},
+      "etcd": {"members":2,"available":1,"needed":2,"hasQuorum":false},
       "nodes": [
         {
           "name": "cp-1",
@@ -2300,7 +2515,7 @@ two-members:
       "actions": [{"atUs":25632572,"request":"create serviceaccounts/lab-cni","status":201,"kind":"ServiceAccount","namespace":"kube-system","name":"lab-cni","subresource":""}],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"etcd has 1 of 2 members, and needs 2","subject":"cp-1/etcd"}},
+    "health": {"api":{"level":"down","obstacle":{"kind":"no-quorum","members":2,"available":1,"needed":2},"subject":"cp-1/etcd"}},
     "outputs": [
       ["ssh cp-2 poweroff; sleep 60","\rConnection to cp-2 closed by remote host.\r",""],
       ["kubectl get nodes","\rUnable to connect to the server: EOF\r",""],
@@ -2316,35 +2531,65 @@ two-members:
         {"atUs":50859999,"health":{"api":{"level":"up"}},"events":[]},
         {
           "atUs": 51000000,
-          "health": {"api":{"level":"partial","reason":"the etcd member on cp-2 isn’t listening on port 2379","subject":"cp-2/etcd"}},
+          "health": {"api":{"level":"partial","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-2","port":2379},"subject":"cp-2/etcd"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-2","rank":4,"text":"kube-controller-manager on cp-2 stopped."},
-            {"subject":"kube-scheduler on cp-2","rank":4,"text":"kube-scheduler on cp-2 stopped."},
-            {"subject":"kubelet on cp-2","rank":4,"text":"kubelet on cp-2 stopped."},
-            {"subject":"containerd on cp-2","rank":4,"text":"containerd on cp-2 stopped."},
-            {"subject":"kube-proxy on cp-2","rank":4,"text":"kube-proxy on cp-2 stopped."}
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-2 stopped.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"stopped"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 4,
+              "text": "kube-scheduler on cp-2 stopped.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"stopped"}
+            },
+            {"subject":"kubelet on cp-2","rank":4,"text":"kubelet on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"kubelet","change":"stopped"}},
+            {"subject":"containerd on cp-2","rank":4,"text":"containerd on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"containerd","change":"stopped"}},
+            {"subject":"kube-proxy on cp-2","rank":4,"text":"kube-proxy on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"kube-proxy","change":"stopped"}}
           ]
         },
         {
           "atUs": 58000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 2 members, and needs 2","subject":"cp-1/etcd"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"no-quorum","members":2,"available":1,"needed":2},"subject":"cp-1/etcd"}},
           "events": [
-            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped."},
-            {"subject":"quorum","rank":3,"text":"etcd lost quorum: 1 of 2 members available, so writes fail.","label":"quorum lost"}
+            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"stopped"}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd lost quorum: 1 of 2 members available, so writes fail.",
+              "label": "quorum lost",
+              "fact": {"kind":"quorum","change":"lost","available":1,"members":2}
+            }
           ]
         },
         {
           "atUs": 60961148,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 2 members, and needs 2","subject":"cp-1/etcd"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"no-quorum","members":2,"available":1,"needed":2},"subject":"cp-1/etcd"}},
           "events": [
-            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off."},
-            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: the host is powered off.","label":"cp-2 marked down"}
+            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off.","fact":{"kind":"power","hosts":["cp-2"],"isOn":false}},
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: the host is powered off.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":1,"cause":"off"}
+            }
           ]
         },
         {
           "atUs": 71000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 2 members, and needs 2","subject":"cp-1/etcd"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: etcd has no quorum. No backends are left.","label":"cp-1 marked down"}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"no-quorum","members":2,"available":1,"needed":2},"subject":"cp-1/etcd"}},
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: etcd has no quorum. No backends are left.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":0,"cause":"no quorum"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2541,7 +2786,7 @@ third:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3039,56 +3284,115 @@ third:
           "atUs": 159000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-3","rank":0,"text":"kube-apiserver on cp-3 is starting."},
-            {"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is starting."},
-            {"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is starting."},
-            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is starting."},
-            {"subject":"kubelet on cp-3","rank":0,"text":"kubelet on cp-3 is running."},
-            {"subject":"kube-proxy on cp-3","rank":0,"text":"kube-proxy on cp-3 is starting."}
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 0,
+              "text": "kube-apiserver on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"starting"}
+            },
+            {"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is starting.","fact":{"kind":"component","host":"cp-3","name":"etcd","change":"starting"}},
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 0,
+              "text": "kube-scheduler on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"starting"}
+            },
+            {"subject":"kubelet on cp-3","rank":0,"text":"kubelet on cp-3 is running.","fact":{"kind":"component","host":"cp-3","name":"kubelet","change":"running"}},
+            {
+              "subject": "kube-proxy on cp-3",
+              "rank": 0,
+              "text": "kube-proxy on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 160000000,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"membership","rank":2,"text":"etcd now has 3 voting members."},{"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is running."}]
+          "events": [
+            {"subject":"membership","rank":2,"text":"etcd now has 3 voting members.","fact":{"kind":"membership","members":3}},
+            {"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is running.","fact":{"kind":"component","host":"cp-3","name":"etcd","change":"running"}}
+          ]
         },
         {
           "atUs": 161000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-3","rank":0,"text":"kube-apiserver on cp-3 is running."},
-            {"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is running, but can’t use the API."}
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 0,
+              "text": "kube-apiserver on cp-3 is running.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"running"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-3 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 0,
+              "text": "kube-scheduler on cp-3 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 162973718,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"node/cp-3","rank":2,"text":"Node cp-3 registered with the API server."},
+            {"subject":"node/cp-3","rank":2,"text":"Node cp-3 registered with the API server.","fact":{"kind":"node","host":"cp-3","change":"registered"}},
             {
               "subject": "pod/kube-system/lab-cni-6wd2k",
               "rank": 1,
               "text": "Pod kube-system/lab-cni-6wd2k was created and assigned to cp-3.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"lab-cni-6wd2k","owner":"lab-cni"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"lab-cni-6wd2k","count":1,"change":"created","node":"cp-3","owner":"lab-cni"}
             },
-            {"subject":"kube-proxy on cp-3","rank":0,"text":"kube-proxy on cp-3 is starting."}
+            {
+              "subject": "kube-proxy on cp-3",
+              "rank": 0,
+              "text": "kube-proxy on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 164000000,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"ready/DaemonSet/kube-system/lab-cni","rank":1,"text":"DaemonSet kube-system/lab-cni has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/DaemonSet/kube-system/lab-cni",
+              "rank": 1,
+              "text": "DaemonSet kube-system/lab-cni has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"kube-system","name":"lab-cni","ready":3,"desired":3}
+            }
+          ]
         },
         {
           "atUs": 166000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up."},
-            {"subject":"kube-proxy on cp-3","rank":0,"text":"kube-proxy on cp-3 is running."}
+            {"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up.","fact":{"kind":"backend","host":"cp-3","isUp":true,"backends":3,"backendsUp":3}},
+            {
+              "subject": "kube-proxy on cp-3",
+              "rank": 0,
+              "text": "kube-proxy on cp-3 is running.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-proxy","change":"running"}
+            }
           ]
         },
-        {"atUs":173538774,"health":{"api":{"level":"up"}},"events":[{"subject":"node/cp-3","rank":2,"text":"Node cp-3 is Ready.","label":"cp-3 Ready"}]}
+        {
+          "atUs": 173538774,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"node/cp-3","rank":2,"text":"Node cp-3 is Ready.","label":"cp-3 Ready","fact":{"kind":"node","host":"cp-3","change":"ready"}}]
+        }
       ],
       "inputs": [
         {"atUs":143880000,"input":{"type":"fault","fault":{"kind":"power-on","machine":"cp-2"}},"isAtPrompt":true},
@@ -3297,7 +3601,7 @@ worker:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3742,20 +4046,30 @@ worker:
           "atUs": 192000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"kubelet on worker-1","rank":0,"text":"kubelet on worker-1 is running."},
-            {"subject":"kube-proxy on worker-1","rank":0,"text":"kube-proxy on worker-1 is starting."}
+            {
+              "subject": "kubelet on worker-1",
+              "rank": 0,
+              "text": "kubelet on worker-1 is running.",
+              "fact": {"kind":"component","host":"worker-1","name":"kubelet","change":"running"}
+            },
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 0,
+              "text": "kube-proxy on worker-1 is starting.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 193000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 registered with the API server."},
+            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 registered with the API server.","fact":{"kind":"node","host":"worker-1","change":"registered"}},
             {
               "subject": "pod/kube-system/lab-cni-m2brj",
               "rank": 1,
               "text": "Pod kube-system/lab-cni-m2brj was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"lab-cni-m2brj","owner":"lab-cni"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"lab-cni-m2brj","count":1,"change":"created","node":"worker-1","owner":"lab-cni"}
             }
           ]
         },
@@ -3763,9 +4077,19 @@ worker:
           "atUs": 194000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready"},
-            {"subject":"ready/DaemonSet/kube-system/lab-cni","rank":1,"text":"DaemonSet kube-system/lab-cni has 4 of 4 pods ready."},
-            {"subject":"kube-proxy on worker-1","rank":0,"text":"kube-proxy on worker-1 is running."}
+            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready","fact":{"kind":"node","host":"worker-1","change":"ready"}},
+            {
+              "subject": "ready/DaemonSet/kube-system/lab-cni",
+              "rank": 1,
+              "text": "DaemonSet kube-system/lab-cni has 4 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"kube-system","name":"lab-cni","ready":4,"desired":4}
+            },
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 0,
+              "text": "kube-proxy on worker-1 is running.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"running"}
+            }
           ]
         }
       ],
@@ -3970,7 +4294,7 @@ replace:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4630,18 +4954,29 @@ replace:
         {"atUs":200589999,"health":{"api":{"level":"up"}},"events":[]},
         {
           "atUs": 200590000,
-          "health": {"api":{"level":"partial","reason":"the load balancer still sends requests to cp-3","subject":"cp-3"}},
-          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-3"]},"subject":"cp-3"}},
+          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off.","fact":{"kind":"power","hosts":["cp-3"],"isOn":false}}]
         },
         {
           "atUs": 212000000,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: the host is powered off.","label":"cp-3 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: the host is powered off.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":2,"cause":"off"}
+            }
+          ]
         },
         {
           "atUs": 230607540,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"node/cp-3","rank":4,"text":"Node cp-3 was deleted from the API."},{"subject":"membership","rank":2,"text":"etcd now has 2 voting members."}]
+          "events": [
+            {"subject":"node/cp-3","rank":4,"text":"Node cp-3 was deleted from the API.","fact":{"kind":"node","host":"cp-3","change":"deleted"}},
+            {"subject":"membership","rank":2,"text":"etcd now has 2 voting members.","fact":{"kind":"membership","members":2}}
+          ]
         }
       ],
       "inputs": [
@@ -4867,7 +5202,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -187,7 +187,7 @@ authorities:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -730,7 +730,7 @@ request:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1352,7 +1352,7 @@ user:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2001,7 +2001,7 @@ revoke:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2570,7 +2570,7 @@ san-config:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3166,7 +3166,7 @@ san:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3787,7 +3787,7 @@ expire:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4142,7 +4142,10 @@ expire:
       },
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"each API server’s certificate has expired","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {
+      "api": {"level":"down","obstacle":{"kind":"server-certificate","host":"cp-1","problem":"expired","isEverywhere":true},"subject":"cp-1/kube-apiserver"},
+      "app": {"name":"web","isServed":true,"level":"up"}
+    },
     "outputs": [
       ["sleep 20","\r"],
       [
@@ -4170,26 +4173,65 @@ expire:
         {"atUs":52529999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 52530000,
-          "health": {"api":{"level":"down","reason":"each API server’s certificate has expired","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"server-certificate","host":"cp-1","problem":"expired","isEverywhere":true},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"calendar","rank":4,"text":"The calendar jumped 366 days, to 3 Nov 2027."},
-            {"subject":"certificates","rank":3,"text":"The API server certificate has expired on cp-1, cp-2 and cp-3."}
+            {
+              "subject": "calendar",
+              "rank": 4,
+              "text": "The calendar jumped 366 days, to 3 Nov 2027.",
+              "fact": {"kind":"calendar","days":366,"date":{"year":2027,"month":11,"day":3}}
+            },
+            {
+              "subject": "certificates",
+              "rank": 3,
+              "text": "The API server certificate has expired on cp-1, cp-2 and cp-3.",
+              "fact": {"kind":"certificates","expired":["cp-1","cp-2","cp-3"]}
+            }
           ]
         },
         {
           "atUs": 64000000,
-          "health": {"api":{"level":"down","reason":"each API server’s certificate has expired","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"server-certificate","host":"cp-1","problem":"expired","isEverywhere":true},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"kube-controller-manager on cp-3","rank":2,"text":"kube-controller-manager on cp-3 exited and is waiting to be restarted."},
-            {"subject":"kube-scheduler on cp-3","rank":2,"text":"kube-scheduler on cp-3 exited and is waiting to be restarted."}
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-3 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"exited"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 2,
+              "text": "kube-scheduler on cp-3 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"exited"}
+            }
           ]
         },
         {
           "atUs": 65000000,
-          "health": {"api":{"level":"down","reason":"each API server’s certificate has expired","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"server-certificate","host":"cp-1","problem":"expired","isEverywhere":true},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is running, but can’t use the API."}
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-3 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 0,
+              "text": "kube-scheduler on cp-3 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         }
       ],
@@ -4391,7 +4433,7 @@ renew:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4872,28 +4914,31 @@ renew:
             "error": "Unauthorized"
           }
         },
-        "health": {"api":{"level":"down","reason":"kubectl’s client certificate has expired","isClientFault":true}}
+        "health": {"api":{"level":"down","obstacle":{"kind":"client-certificate","problem":"expired"},"isClientFault":true}}
       },
       "entries": [
         {
           "atUs": 75539999,
-          "health": {"api":{"level":"down","reason":"each API server’s certificate has expired","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"server-certificate","host":"cp-1","problem":"expired","isEverywhere":true},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": []
         },
         {
           "atUs": 77000000,
-          "health": {"api":{"level":"down","reason":"kubectl’s client certificate has expired","isClientFault":true},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"client-certificate","problem":"expired"},"isClientFault":true},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": []
         },
         {
           "atUs": 77054876,
-          "health": {"api":{"level":"down","reason":"kubectl’s client certificate has expired","isClientFault":true},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"certificates","rank":3,"text":"The API server certificate has expired on cp-2 and cp-3."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"client-certificate","problem":"expired"},"isClientFault":true},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"certificates","rank":3,"text":"The API server certificate has expired on cp-2 and cp-3.","fact":{"kind":"certificates","expired":["cp-2","cp-3"]}}]
         },
         {
           "atUs": 79000000,
-          "health": {"api":{"level":"down","reason":"kubectl’s client certificate has expired","isClientFault":true},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"certificates","rank":3,"text":"Every running API server has a valid certificate again."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"client-certificate","problem":"expired"},"isClientFault":true},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"certificates","rank":3,"text":"Every running API server has a valid certificate again.","fact":{"kind":"certificates","expired":[]}}]
         }
       ],
       "inputs": [
@@ -5095,7 +5140,7 @@ restart:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -5803,7 +5848,14 @@ restart:
         {
           "atUs": 82088494,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/hello","rank":4,"text":"Deployment hello was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/hello",
+              "rank": 4,
+              "text": "Deployment hello was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"hello","change":"created"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -6009,7 +6061,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

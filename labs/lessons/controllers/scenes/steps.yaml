@@ -100,7 +100,7 @@ replaced:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -399,7 +399,14 @@ replaced:
         {
           "atUs": 26284608,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 27000000,
@@ -409,50 +416,69 @@ replaced:
               "subject": "pod/default/shop-679786b6f9-4h54l",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-679786b6f9-4h54l","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-4h54l","count":2,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
             {
               "subject": "pod/default/shop-679786b6f9-m2z5g",
               "rank": 1,
               "text": "Pod shop-679786b6f9-m2z5g was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-m2z5g","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-m2z5g","count":1,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         },
         {
           "atUs": 28000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3}
+            }
+          ]
         },
         {
           "atUs": 31358106,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"down","reason":"none of its containers is running"}},
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"down","obstacle":{"kind":"no-container"}}},
           "events": [
             {
               "subject": "pod/default/shop-679786b6f9-4h54l",
               "rank": 2,
               "text": "3 pods were deleted.",
-              "pod": {"change":"deleted","count":3,"namespace":"default","name":"shop-679786b6f9-4h54l","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-4h54l","count":3,"change":"deleted","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
             {
               "subject": "pod/default/shop-679786b6f9-2f8hr",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-679786b6f9-2f8hr","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-2f8hr","count":2,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
             {
               "subject": "pod/default/shop-679786b6f9-5j286",
               "rank": 1,
               "text": "Pod shop-679786b6f9-5j286 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-5j286","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-5j286","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 0 of 3 pods ready."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 0 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":0,"desired":3}
+            }
           ]
         },
         {
           "atUs": 33000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -593,7 +619,7 @@ contradict:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -906,7 +932,7 @@ contradict:
               "subject": "pod/default/shop-679786b6f9-w2zwc",
               "rank": 2,
               "text": "2 pods were deleted.",
-              "pod": {"change":"deleted","count":2,"namespace":"default","name":"shop-679786b6f9-w2zwc","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-w2zwc","count":2,"change":"deleted","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         }
@@ -1054,7 +1080,7 @@ missed:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1360,25 +1386,56 @@ missed:
         {
           "atUs": 47391391,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 stopped."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 57403771,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 is starting."},
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"The kube-controller-manager manifest on cp-1 was restored."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "The kube-controller-manager manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-controller-manager","isPresent":true}
+            }
           ]
         },
         {
           "atUs": 59000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 75000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"leader/kube-controller-manager","rank":2,"text":"kube-controller-manager on cp-1 acquired the Lease and is now the leader."}]
+          "events": [
+            {
+              "subject": "leader/kube-controller-manager",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":false}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1517,7 +1574,7 @@ unnoticed:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1810,12 +1867,19 @@ unnoticed:
         {
           "atUs": 100411430,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 stopped."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 110411430,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"power/worker-1","rank":4,"text":"worker-1 powered off."}]
+          "events": [{"subject":"power/worker-1","rank":4,"text":"worker-1 powered off.","fact":{"kind":"power","hosts":["worker-1"],"isOn":false}}]
         }
       ],
       "inputs": [
@@ -1933,7 +1997,7 @@ not-ready:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2249,28 +2313,84 @@ not-ready:
           "atUs": 443421346,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 is starting."},
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"The kube-controller-manager manifest on cp-1 was restored."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "The kube-controller-manager manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-controller-manager","isPresent":true}
+            }
           ]
         },
         {
           "atUs": 445000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 462000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"leader/kube-controller-manager","rank":2,"text":"kube-controller-manager on cp-1 acquired the Lease and is now the leader."}]
+          "events": [
+            {
+              "subject": "leader/kube-controller-manager",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":false}
+            }
+          ]
         },
         {
           "atUs": 517000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is NotReady: its kubelet stopped sending heartbeats.","label":"worker-1 NotReady"},
-            {"subject":"pod/default/shop-679786b6f9-2f8hr","rank":1,"text":"2 pods on worker-1 will be evicted in about 5 minutes."},
-            {"subject":"pod/default/web-1","rank":1,"text":"Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it."},
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 1 of 3 pods ready."}
+            {
+              "subject": "node/worker-1",
+              "rank": 2,
+              "text": "Node worker-1 is NotReady: its kubelet stopped sending heartbeats.",
+              "label": "worker-1 NotReady",
+              "fact": {"kind":"node","host":"worker-1","change":"not-ready","isSilent":true}
+            },
+            {
+              "subject": "pod/default/shop-679786b6f9-2f8hr",
+              "rank": 1,
+              "text": "2 pods on worker-1 will be evicted in about 5 minutes.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-679786b6f9-2f8hr",
+                "count": 2,
+                "change": "eviction-due",
+                "node": "worker-1",
+                "isBare": false,
+                "seconds": 300,
+                "owner": "shop",
+                "replicaSet": "shop-679786b6f9"
+              }
+            },
+            {
+              "subject": "pod/default/web-1",
+              "rank": 1,
+              "text": "Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"eviction-due","node":"worker-1","isBare":true,"seconds":300}
+            },
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 1 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":1,"desired":3}
+            }
           ]
         }
       ],
@@ -2387,7 +2507,7 @@ noticed:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2742,20 +2862,50 @@ noticed:
           "atUs": 817000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"pod/default/shop-679786b6f9-2f8hr","rank":2,"text":"2 pods were evicted from worker-1.","label":"pods evicted"},
-            {"subject":"pod/default/web-1","rank":2,"text":"Pod web-1 was evicted from worker-1, with no controller to replace it."},
+            {
+              "subject": "pod/default/shop-679786b6f9-2f8hr",
+              "rank": 2,
+              "text": "2 pods were evicted from worker-1.",
+              "label": "pods evicted",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-679786b6f9-2f8hr",
+                "count": 2,
+                "change": "evicted",
+                "node": "worker-1",
+                "isBare": false,
+                "owner": "shop",
+                "replicaSet": "shop-679786b6f9",
+                "evictedPods": 3
+              }
+            },
+            {
+              "subject": "pod/default/web-1",
+              "rank": 2,
+              "text": "Pod web-1 was evicted from worker-1, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"evicted","node":"worker-1","isBare":true}
+            },
             {
               "subject": "pod/default/shop-679786b6f9-lmrdv",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-679786b6f9-lmrdv","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-lmrdv","count":2,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         },
         {
           "atUs": 818000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready.","label":"replacements running"}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "label": "replacements running",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3,"isReplaced":true}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2867,7 +3017,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

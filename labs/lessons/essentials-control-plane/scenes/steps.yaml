@@ -100,7 +100,7 @@ nodes:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -481,7 +481,7 @@ api-server:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -786,7 +786,7 @@ api-server:
               "subject": "pod/default/hello",
               "rank": 1,
               "text": "Pod hello was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"hello"}
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"created"}
             }
           ]
         },
@@ -794,7 +794,12 @@ api-server:
           "atUs": 49389498,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/hello","rank":1,"text":"Pod hello was assigned to worker-2.","pod":{"change":"assigned","count":1,"namespace":"default","name":"hello"}}
+            {
+              "subject": "pod/default/hello",
+              "rank": 1,
+              "text": "Pod hello was assigned to worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"assigned","node":"worker-2"}
+            }
           ]
         }
       ],
@@ -907,7 +912,7 @@ etcd:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1213,7 +1218,9 @@ etcd:
         {
           "atUs": 52460422,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/hello","rank":2,"text":"Pod hello was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"hello"}}]
+          "events": [
+            {"subject":"pod/default/hello","rank":2,"text":"Pod hello was deleted.","fact":{"kind":"pod","namespace":"default","name":"hello","count":1,"change":"deleted"}}
+          ]
         }
       ],
       "inputs": [
@@ -1325,7 +1332,7 @@ scheduler:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1762,12 +1769,26 @@ scheduler:
         {
           "atUs": 55470000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":4,"text":"The kube-scheduler manifest on cp-1 was removed."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "The kube-scheduler manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-scheduler","isPresent":false}
+            }
+          ]
         },
         {
           "atUs": 56000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 stopped."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 65474637,
@@ -1777,7 +1798,7 @@ scheduler:
               "subject": "pod/default/test",
               "rank": 1,
               "text": "Pod test was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"test"}
+              "fact": {"kind":"pod","namespace":"default","name":"test","count":1,"change":"created"}
             }
           ]
         }
@@ -1892,7 +1913,7 @@ controllers:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2318,7 +2339,7 @@ controllers:
           ],
           "services": {"1":{"endpoints":{"0":{"ip":"10.244.1.2"}},"rules":{"cp-1":{"0":"10.244.1.2"},"worker-1":{"0":"10.244.1.2"},"worker-2":{"0":"10.244.1.2"}}}}
         },
-        "health": {"app":{"level":"partial","reason":"the Service’s rules still point to a pod that’s gone"}}
+        "health": {"app":{"level":"partial","obstacle":{"kind":"stale-rule"}}}
       },
       "entries": [
         {"atUs":98479999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
@@ -2330,42 +2351,74 @@ controllers:
               "subject": "pod/default/shop-66c84df45b-5hxvb",
               "rank": 2,
               "text": "Pod shop-66c84df45b-5hxvb was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-66c84df45b-5hxvb","owner":"shop","replicaSet":"shop-66c84df45b"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-66c84df45b-5hxvb","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-66c84df45b"}
             },
             {
               "subject": "pod/default/shop-66c84df45b-rd677",
               "rank": 1,
               "text": "Pod shop-66c84df45b-rd677 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-66c84df45b-rd677","owner":"shop","replicaSet":"shop-66c84df45b"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-66c84df45b-rd677","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-66c84df45b"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 1 of 2 pods ready."},
-            {"subject":"service/default/shop","rank":0,"text":"Service shop has 1 ready endpoint."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":1,"desired":2}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 0,
+              "text": "Service shop has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":1}
+            }
           ]
         },
         {
           "atUs": 99000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 2 of 2 pods ready."},
-            {"subject":"service/default/shop","rank":0,"text":"Service shop has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 0,
+              "text": "Service shop has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":2}
+            }
           ]
         },
         {
           "atUs": 103530936,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 stopped."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 113595395,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","reason":"the Service’s rules still point to a pod that’s gone"}},
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","obstacle":{"kind":"stale-rule"}}},
           "events": [
             {
               "subject": "pod/default/shop-66c84df45b-lpvk5",
               "rank": 2,
               "text": "Pod shop-66c84df45b-lpvk5 was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-66c84df45b-lpvk5","owner":"shop","replicaSet":"shop-66c84df45b"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-66c84df45b-lpvk5","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-66c84df45b"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 1 of 2 pods ready."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":1,"desired":2}
+            }
           ]
         }
       ],
@@ -2485,7 +2538,7 @@ outage:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2807,34 +2860,81 @@ outage:
           "pods": {"6":{"restarts":0},"7":{"restarts":1,"isRunning":false},"11":{"restarts":1,"isRunning":false}},
           "services": {"0":{"endpoints":[],"rules":{"cp-1":[],"worker-1":[],"worker-2":[]}}}
         },
-        "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"}}
+        "health": {"api":{"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"}}
       },
       "entries": [
         {"atUs":151599999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 151600000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was removed."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":false}
+            }
+          ]
         },
         {
           "atUs": 152000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            }
+          ]
         },
         {
           "atUs": 157000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is stopped."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is shutting down.",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":1,"backendsUp":0,"cause":"shutting down"}
+            }
+          ]
         },
         {
           "atUs": 162000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":2,"text":"kube-controller-manager on cp-1 exited and is waiting to be restarted."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 163000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":2,"text":"kube-scheduler on cp-1 exited and is waiting to be restarted."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"exited"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2947,7 +3047,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -208,7 +208,7 @@ external:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"failing"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"idle"}
       ],
-      "etcd": {"members":3,"available":1,"hasQuorum":false},
+      "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
       "nodes": [
         {
           "name": "cp-1",
@@ -575,7 +575,10 @@ external:
       "actions": [{"atUs":79517450,"request":"patch deployments/shop/scale","status":200,"kind":"Deployment","namespace":"default","name":"shop","subresource":"scale"}],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-1/etcd"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "health": {
+      "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-1/etcd"},
+      "app": {"name":"shop","isServed":true,"level":"up"}
+    },
     "outputs": [
       ["sleep 1","\r"],
       ["sleep 30","\r"],
@@ -678,27 +681,43 @@ external:
             "credential": "client certificate"
           }
         },
-        "health": {"api":{"level":"up","reason":null,"subject":null}}
+        "health": {"api":{"level":"up","obstacle":null,"subject":null}}
       },
       "entries": [
         {"atUs":49509999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 49510000,
-          "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-2 and cp-3","subject":"cp-2"},
-            "app": {"name":"shop","isServed":true,"level":"up"}
-          },
-          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off."},{"subject":"power/cp-2","rank":4,"text":"cp-2 powered off."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-2","cp-3"]},"subject":"cp-2"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"power/cp-3","rank":4,"text":"cp-3 powered off.","fact":{"kind":"power","hosts":["cp-3"],"isOn":false}},
+            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off.","fact":{"kind":"power","hosts":["cp-2"],"isOn":false}}
+          ]
         },
         {
           "atUs": 61000000,
-          "health": {"api":{"level":"partial","reason":"the load balancer still sends requests to cp-3","subject":"cp-3"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: the host is powered off.","label":"cp-2 marked down"}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-3"]},"subject":"cp-3"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: the host is powered off.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":2,"cause":"off"}
+            }
+          ]
         },
         {
           "atUs": 62000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: the host is powered off.","label":"cp-3 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: the host is powered off.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":1,"cause":"off"}
+            }
+          ]
         },
         {
           "atUs": 66000000,
@@ -708,19 +727,35 @@ external:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         },
         {
           "atUs": 67000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader.","label":"new scheduler leader"}]
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":true}
+            }
+          ]
         },
         {
           "atUs": 79517704,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was scaled from 2 to 3 replicas."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was scaled from 2 to 3 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"scaled","from":2,"to":3}
+            }
+          ]
         },
         {
           "atUs": 80000000,
@@ -730,10 +765,20 @@ external:
               "subject": "pod/default/shop-66c84df45b-sffwj",
               "rank": 1,
               "text": "Pod shop-66c84df45b-sffwj was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-66c84df45b-sffwj","owner":"shop","replicaSet":"shop-66c84df45b"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-66c84df45b-sffwj","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-66c84df45b"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready."},
-            {"subject":"service/default/shop","rank":0,"text":"Service shop has 3 ready endpoints."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 0,
+              "text": "Service shop has 3 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":3}
+            }
           ]
         }
       ],

@@ -304,7 +304,7 @@ start:
         {"from":{"host":"etcd-3","name":"etcd"},"to":{"host":"etcd-5","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-4","name":"etcd"},"to":{"host":"etcd-5","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":5,"available":5,"hasQuorum":true},
+      "etcd": {"members":5,"available":5,"needed":3,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -264,7 +264,7 @@ start:
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-4","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-3","name":"etcd"},"to":{"host":"cp-4","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":4,"available":4,"hasQuorum":true},
+      "etcd": {"members":4,"available":4,"needed":3,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

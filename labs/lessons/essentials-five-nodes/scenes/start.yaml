@@ -322,7 +322,7 @@ start:
         {"from":{"host":"cp-3","name":"etcd"},"to":{"host":"cp-5","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-4","name":"etcd"},"to":{"host":"cp-5","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":5,"available":5,"hasQuorum":true},
+      "etcd": {"members":5,"available":5,"needed":3,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

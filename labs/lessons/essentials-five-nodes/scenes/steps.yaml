@@ -292,7 +292,7 @@ your-turn:
         {"from":{"host":"cp-3","name":"etcd"},"to":{"host":"cp-5","name":"etcd"},"status":"failing"},
         {"from":{"host":"cp-4","name":"etcd"},"to":{"host":"cp-5","name":"etcd"},"status":"idle"}
       ],
-      "etcd": {"members":5,"available":3,"hasQuorum":true},
+      "etcd": {"members":5,"available":3,"needed":3,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

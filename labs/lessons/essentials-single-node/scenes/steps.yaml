@@ -100,7 +100,7 @@ single-node:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -416,22 +416,34 @@ single-node:
             }
           }
         },
-        "health": {"api":{"level":"down","reason":"the only control plane node is powered off","subject":"cp-1"}}
+        "health": {"api":{"level":"down","obstacle":{"kind":"control-plane-off","nodes":1},"subject":"cp-1"}}
       },
       "entries": [
         {"atUs":49359999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 49360000,
-          "health": {"api":{"level":"down","reason":"the only control plane node is powered off","subject":"cp-1"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"control-plane-off","nodes":1},"subject":"cp-1"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"power/cp-1","rank":4,"text":"cp-1 powered off."},
-            {"subject":"quorum","rank":3,"text":"etcd lost quorum: 0 of 1 members available, so writes fail."}
+            {"subject":"power/cp-1","rank":4,"text":"cp-1 powered off.","fact":{"kind":"power","hosts":["cp-1"],"isOn":false}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd lost quorum: 0 of 1 members available, so writes fail.",
+              "fact": {"kind":"quorum","change":"lost","available":0,"members":1}
+            }
           ]
         },
         {
           "atUs": 61000000,
-          "health": {"api":{"level":"down","reason":"the only control plane node is powered off","subject":"cp-1"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: the host is powered off."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"control-plane-off","nodes":1},"subject":"cp-1"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: the host is powered off.",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":1,"backendsUp":0,"cause":"off"}
+            }
+          ]
         }
       ],
       "inputs": [

@@ -209,7 +209,7 @@ api-servers:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -676,20 +676,42 @@ api-servers:
         {
           "atUs": 48810000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-2","rank":4,"text":"The kube-apiserver manifest on cp-2 was removed."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-2 was removed.",
+              "fact": {"kind":"manifest","host":"cp-2","name":"kube-apiserver","isPresent":false}
+            }
+          ]
         },
         {
           "atUs": 49000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-2","subject":"cp-2/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-2"]},"subject":"cp-2/kube-apiserver"},
             "app": {"name":"shop","isServed":true,"level":"up"}
           },
-          "events": [{"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 began shutting down."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 began shutting down.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"shutting-down"}
+            }
+          ]
         },
         {
           "atUs": 55000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: its API server is stopped.","label":"cp-2 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: its API server is shutting down.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":2,"cause":"shutting down"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -910,7 +932,7 @@ quorum:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1556,7 +1578,7 @@ leader-election:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2253,7 +2275,14 @@ leader-election:
         {
           "atUs": 94833034,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 stopped."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 112000000,
@@ -2263,7 +2292,8 @@ leader-election:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-3 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         }
@@ -2457,7 +2487,7 @@ stacked:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"idle"}
       ],
-      "etcd": {"members":3,"available":1,"hasQuorum":false},
+      "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
       "nodes": [
         {
           "name": "cp-1",
@@ -2865,7 +2895,10 @@ stacked:
       "actions": [{"atUs":187847294,"request":"patch deployments/shop/scale","status":200,"kind":"Deployment","namespace":"default","name":"shop","subresource":"scale"}],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"shop","isServed":true,"level":"up"}},
+    "health": {
+      "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+      "app": {"name":"shop","isServed":true,"level":"up"}
+    },
     "outputs": [
       ["sleep 30","\r"],
       ["kubectl scale deployment shop --replicas=3","\rdeployment.apps/shop scaled\r",""],
@@ -2879,31 +2912,53 @@ stacked:
         {"atUs":157839999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 157840000,
-          "health": {"api":{"level":"partial","reason":"the load balancer still sends requests to cp-3","subject":"cp-3"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-3"]},"subject":"cp-3"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off.","fact":{"kind":"power","hosts":["cp-3"],"isOn":false}}]
         },
         {
           "atUs": 170000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: the host is powered off.","label":"cp-3 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: the host is powered off.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":2,"cause":"off"}
+            }
+          ]
         },
         {
           "atUs": 176000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader.","label":"new scheduler leader"},
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":true}
+            },
             {
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-2 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-2","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         },
         {
           "atUs": 187847531,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was scaled from 2 to 3 replicas."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was scaled from 2 to 3 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"scaled","from":2,"to":3}
+            }
+          ]
         },
         {
           "atUs": 188000000,
@@ -2913,7 +2968,7 @@ stacked:
               "subject": "pod/default/shop-66c84df45b-g6x84",
               "rank": 1,
               "text": "Pod shop-66c84df45b-g6x84 was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-66c84df45b-g6x84","owner":"shop","replicaSet":"shop-66c84df45b"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-66c84df45b-g6x84","count":1,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-66c84df45b"}
             }
           ]
         },
@@ -2921,24 +2976,58 @@ stacked:
           "atUs": 189000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready."},
-            {"subject":"service/default/shop","rank":0,"text":"Service shop has 3 ready endpoints."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 0,
+              "text": "Service shop has 3 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":3}
+            }
           ]
         },
         {
           "atUs": 192847531,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off."},
-            {"subject":"quorum","rank":3,"text":"etcd lost quorum: 1 of 3 members available, so writes fail.","label":"quorum lost"}
+            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off.","fact":{"kind":"power","hosts":["cp-2"],"isOn":false}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd lost quorum: 1 of 3 members available, so writes fail.",
+              "label": "quorum lost",
+              "fact": {"kind":"quorum","change":"lost","available":1,"members":3}
+            }
           ]
         },
         {
           "atUs": 205000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: etcd has no quorum. No backends are left.","label":"cp-1 marked down"},
-            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: the host is powered off. No backends are left.","label":"cp-2 marked down"}
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: etcd has no quorum. No backends are left.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":0,"cause":"no quorum"}
+            },
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: the host is powered off. No backends are left.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":0,"cause":"off"}
+            }
           ]
         }
       ],

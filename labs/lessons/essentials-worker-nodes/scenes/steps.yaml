@@ -100,7 +100,7 @@ kubelet:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -385,7 +385,7 @@ kubelet:
               "subject": "pod/default/hello",
               "rank": 1,
               "text": "Pod hello was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"hello"}
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"created"}
             }
           ]
         },
@@ -393,13 +393,25 @@ kubelet:
           "atUs": 48000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/hello","rank":1,"text":"Pod hello was assigned to worker-1.","pod":{"change":"assigned","count":1,"namespace":"default","name":"hello"}}
+            {
+              "subject": "pod/default/hello",
+              "rank": 1,
+              "text": "Pod hello was assigned to worker-1.",
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"assigned","node":"worker-1"}
+            }
           ]
         },
         {
           "atUs": 49000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/hello","rank":0,"text":"Pod hello became ready on worker-1."}]
+          "events": [
+            {
+              "subject": "pod/default/hello",
+              "rank": 0,
+              "text": "Pod hello became ready on worker-1.",
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"ready","node":"worker-1"}
+            }
+          ]
         },
         {
           "atUs": 59000000,
@@ -409,7 +421,7 @@ kubelet:
               "subject": "pod/default/hello",
               "rank": 1,
               "text": "Pod hello had a container restarted on worker-1.",
-              "pod": {"change":"restarted","count":1,"namespace":"default","name":"hello"}
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"restarted","node":"worker-1"}
             }
           ]
         }
@@ -525,7 +537,7 @@ pod-ips:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -913,7 +925,7 @@ service:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1301,7 +1313,7 @@ kube-proxy:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1577,7 +1589,14 @@ kube-proxy:
         {
           "atUs": 71450000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-proxy on worker-1","rank":4,"text":"kube-proxy on worker-1 is frozen: the process exists but doesn’t respond."}]
+          "events": [
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 4,
+              "text": "kube-proxy on worker-1 is frozen: the process exists but doesn’t respond.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"frozen"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1689,7 +1708,7 @@ logs:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2003,7 +2022,14 @@ logs:
         {
           "atUs": 76468204,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kubelet on worker-1","rank":4,"text":"kubelet on worker-1 stopped."}]
+          "events": [
+            {
+              "subject": "kubelet on worker-1",
+              "rank": 4,
+              "text": "kubelet on worker-1 stopped.",
+              "fact": {"kind":"component","host":"worker-1","name":"kubelet","change":"stopped"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2115,7 +2141,7 @@ not-ready:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2468,18 +2494,60 @@ not-ready:
           "atUs": 124000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is NotReady: its kubelet stopped sending heartbeats.","label":"worker-1 NotReady"},
-            {"subject":"pod/default/hello","rank":0,"text":"Pod hello was marked not ready."},
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 1 of 2 pods ready."},
-            {"subject":"service/default/shop","rank":0,"text":"Service shop has 1 ready endpoint."}
+            {
+              "subject": "node/worker-1",
+              "rank": 2,
+              "text": "Node worker-1 is NotReady: its kubelet stopped sending heartbeats.",
+              "label": "worker-1 NotReady",
+              "fact": {"kind":"node","host":"worker-1","change":"not-ready","isSilent":true}
+            },
+            {
+              "subject": "pod/default/hello",
+              "rank": 0,
+              "text": "Pod hello was marked not ready.",
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"unready"}
+            },
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":1,"desired":2}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 0,
+              "text": "Service shop has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":1}
+            }
           ]
         },
         {
           "atUs": 125000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/hello","rank":1,"text":"Pod hello on worker-1 will be evicted in about 5 minutes, with no controller to replace it."},
-            {"subject":"pod/default/shop-66c84df45b-vpcw9","rank":1,"text":"Pod shop-66c84df45b-vpcw9 on worker-1 will be evicted in about 5 minutes."}
+            {
+              "subject": "pod/default/hello",
+              "rank": 1,
+              "text": "Pod hello on worker-1 will be evicted in about 5 minutes, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"eviction-due","node":"worker-1","isBare":true,"seconds":300}
+            },
+            {
+              "subject": "pod/default/shop-66c84df45b-vpcw9",
+              "rank": 1,
+              "text": "Pod shop-66c84df45b-vpcw9 on worker-1 will be evicted in about 5 minutes.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-66c84df45b-vpcw9",
+                "count": 1,
+                "change": "eviction-due",
+                "node": "worker-1",
+                "isBare": false,
+                "seconds": 300,
+                "owner": "shop",
+                "replicaSet": "shop-66c84df45b"
+              }
+            }
           ]
         }
       ],
@@ -2589,7 +2657,7 @@ eviction:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3095,16 +3163,48 @@ eviction:
           "atUs": 425000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/hello","rank":2,"text":"Pod hello was evicted from worker-1, with no controller to replace it.","label":"pods evicted"},
-            {"subject":"pod/default/shop-66c84df45b-vpcw9","rank":2,"text":"Pod shop-66c84df45b-vpcw9 was evicted from worker-1."},
+            {
+              "subject": "pod/default/hello",
+              "rank": 2,
+              "text": "Pod hello was evicted from worker-1, with no controller to replace it.",
+              "label": "pods evicted",
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"evicted","node":"worker-1","isBare":true,"evictedPods":2}
+            },
+            {
+              "subject": "pod/default/shop-66c84df45b-vpcw9",
+              "rank": 2,
+              "text": "Pod shop-66c84df45b-vpcw9 was evicted from worker-1.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-66c84df45b-vpcw9",
+                "count": 1,
+                "change": "evicted",
+                "node": "worker-1",
+                "isBare": false,
+                "owner": "shop",
+                "replicaSet": "shop-66c84df45b"
+              }
+            },
             {
               "subject": "pod/default/shop-66c84df45b-52kkm",
               "rank": 1,
               "text": "Pod shop-66c84df45b-52kkm was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-66c84df45b-52kkm","owner":"shop","replicaSet":"shop-66c84df45b"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-66c84df45b-52kkm","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-66c84df45b"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 2 of 2 pods ready.","label":"replacements running"},
-            {"subject":"service/default/shop","rank":0,"text":"Service shop has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 2 of 2 pods ready.",
+              "label": "replacements running",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":2,"desired":2,"isReplaced":true}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 0,
+              "text": "Service shop has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":2}
+            }
           ]
         }
       ],
@@ -3215,7 +3315,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"idle"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"failing"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

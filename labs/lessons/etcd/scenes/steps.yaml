@@ -96,7 +96,7 @@ find:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -451,7 +451,7 @@ secret:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -707,6 +707,7 @@ secret:
               ],
               "voters": 1,
               "available": 1,
+              "needed": 1,
               "copies": {"count":1,"isCommitted":true}
             }
           ]
@@ -819,7 +820,7 @@ delete-key:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1148,7 +1149,7 @@ fill:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1371,7 +1372,7 @@ fill:
       ],
       "programs": []
     },
-    "health": {"api":{"level":"read-only","reason":"etcd has raised its NOSPACE alarm","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {"api":{"level":"read-only","obstacle":{"kind":"no-space"},"subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
     "outputs": [
       ["ssh cp-1 \"sed -i 's/- etcd$/&\\n    - --quota-backend-bytes=16000000/' /etc/kubernetes/manifests/etcd.yaml\"","\r"],
       ["sleep 45","\r"],
@@ -1414,23 +1415,33 @@ fill:
         {"atUs":35309999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 35311468,
-          "health": {"api":{"level":"down","reason":"the etcd member on cp-1 isn’t listening on port 2379","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-1","port":2379},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": []
         },
         {
           "atUs": 43000000,
-          "health": {"api":{"level":"down","reason":"etcd is electing a leader","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/etcd","rank":2,"text":"etcd has no leader, so it can’t commit writes."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"election"},"subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"leader/etcd","rank":2,"text":"etcd has no leader, so it can’t commit writes.","fact":{"kind":"no-etcd-leader"}}]
         },
         {
           "atUs": 45000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/etcd","rank":2,"text":"cp-1 was elected etcd leader for term 3."}]
+          "events": [
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-1 was elected etcd leader for term 3.",
+              "fact": {"kind":"leader","host":"cp-1","name":"etcd","hasPeers":false,"term":3}
+            }
+          ]
         },
         {
           "atUs": 80465336,
-          "health": {"api":{"level":"read-only","reason":"etcd has raised its NOSPACE alarm","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"alarm","rank":3,"text":"etcd raised a NOSPACE alarm and rejects new data."}]
+          "health": {"api":{"level":"read-only","obstacle":{"kind":"no-space"},"subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"alarm","rank":3,"text":"etcd raised a NOSPACE alarm and rejects new data.","fact":{"kind":"alarm","isRaised":true}}]
         }
       ],
       "inputs": [
@@ -1556,7 +1567,7 @@ delete-object:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1786,7 +1797,7 @@ delete-object:
       ],
       "programs": []
     },
-    "health": {"api":{"level":"read-only","reason":"etcd has raised its NOSPACE alarm","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {"api":{"level":"read-only","obstacle":{"kind":"no-space"},"subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
     "outputs": [
       ["ssh cp-1 df -h /var/lib/etcd","\rFilesystem      Size  Used Avail Use% Mounted on\r","/dev/vda1        19G   15M   19G   1% /\r",""],
       ["kubectl delete configmap diary","\rconfigmap \"diary\" deleted from default namespace\r",""],
@@ -1797,7 +1808,7 @@ delete-object:
       "entries": [
         {
           "atUs": 83469999,
-          "health": {"api":{"level":"read-only","reason":"etcd has raised its NOSPACE alarm","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"read-only","obstacle":{"kind":"no-space"},"subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": []
         }
       ],
@@ -1906,7 +1917,7 @@ make-room:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2156,13 +2167,13 @@ make-room:
       "entries": [
         {
           "atUs": 86489999,
-          "health": {"api":{"level":"read-only","reason":"etcd has raised its NOSPACE alarm","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"read-only","obstacle":{"kind":"no-space"},"subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": []
         },
         {
           "atUs": 86590967,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"alarm","rank":3,"text":"etcd’s NOSPACE alarm was cleared."}]
+          "events": [{"subject":"alarm","rank":3,"text":"etcd’s NOSPACE alarm was cleared.","fact":{"kind":"alarm","isRaised":false}}]
         }
       ],
       "inputs": [
@@ -2279,7 +2290,7 @@ encryption-key:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2642,7 +2653,7 @@ encrypt:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2931,54 +2942,131 @@ encrypt:
         {"atUs":92609999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 93000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            }
+          ]
         },
         {
           "atUs": 99000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is stopped."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is shutting down.",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":1,"backendsUp":0,"cause":"shutting down"}
+            }
+          ]
         },
         {
           "atUs": 103000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":2,"text":"kube-controller-manager on cp-1 exited and is waiting to be restarted."},
-            {"subject":"kube-scheduler on cp-1","rank":2,"text":"kube-scheduler on cp-1 exited and is waiting to be restarted."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"exited"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"exited"}
+            }
           ]
         },
         {
           "atUs": 104000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 123000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is starting."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            }
+          ]
         },
         {
           "atUs": 124000000,
-          "health": {"api":{"level":"down","reason":"the API server hasn’t passed its health checks","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"health-checks"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 129000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":1,"backendsUp":1}}]
         },
         {
           "atUs": 143000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-controller-manager","rank":2,"text":"kube-controller-manager on cp-1 acquired the Lease and is now the leader."}]
+          "events": [
+            {
+              "subject": "leader/kube-controller-manager",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":false}
+            }
+          ]
         },
         {
           "atUs": 145000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader."}]
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":false}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3094,7 +3182,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

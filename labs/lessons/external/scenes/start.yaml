@@ -235,7 +235,7 @@ start:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -235,7 +235,7 @@ look:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -834,7 +834,7 @@ two-planes:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1162,24 +1162,44 @@ two-planes:
         {"atUs":31419999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 31420000,
-          "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-1 and cp-2","subject":"cp-1"},
-            "app": {"name":"web","isServed":true,"level":"up"}
-          },
-          "events": [{"subject":"power/cp-1","rank":4,"text":"cp-1 powered off."},{"subject":"power/cp-2","rank":4,"text":"cp-2 powered off."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-1","cp-2"]},"subject":"cp-1"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [
+            {"subject":"power/cp-1","rank":4,"text":"cp-1 powered off.","fact":{"kind":"power","hosts":["cp-1"],"isOn":false}},
+            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off.","fact":{"kind":"power","hosts":["cp-2"],"isOn":false}}
+          ]
         },
         {
           "atUs": 43000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: the host is powered off.","label":"cp-1 marked down"},
-            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: the host is powered off.","label":"cp-2 marked down"}
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: the host is powered off.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":1,"cause":"off"}
+            },
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: the host is powered off.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":1,"cause":"off"}
+            }
           ]
         },
         {
           "atUs": 51000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-3 acquired the Lease and is now the leader.","label":"new scheduler leader"}]
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-3 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"kube-scheduler","hasPeers":true}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1411,7 +1431,7 @@ one-member:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"failing"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":2,"hasQuorum":true},
+      "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1774,68 +1794,170 @@ one-member:
           "atUs": 64430000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"power/cp-1","rank":4,"text":"cp-1 powered on."},
-            {"subject":"rules/cp-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-1 are missing: kube-proxy is stopped."},
-            {"subject":"rules/cp-1/kube-system/kube-dns","rank":2,"text":"The rules for Service kube-system/kube-dns on cp-1 are missing: kube-proxy is stopped."},
-            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered on."},
-            {"subject":"rules/cp-2/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-2 are missing: kube-proxy is stopped."},
-            {"subject":"rules/cp-2/kube-system/kube-dns","rank":2,"text":"The rules for Service kube-system/kube-dns on cp-2 are missing: kube-proxy is stopped."}
+            {"subject":"power/cp-1","rank":4,"text":"cp-1 powered on.","fact":{"kind":"power","hosts":["cp-1"],"isOn":true}},
+            {
+              "subject": "rules/cp-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-1 are missing: kube-proxy is stopped.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"default","name":"kubernetes","drift":{"rules":"missing","proxy":"stopped"}}
+            },
+            {
+              "subject": "rules/cp-1/kube-system/kube-dns",
+              "rank": 2,
+              "text": "The rules for Service kube-system/kube-dns on cp-1 are missing: kube-proxy is stopped.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"kube-system","name":"kube-dns","drift":{"rules":"missing","proxy":"stopped"}}
+            },
+            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered on.","fact":{"kind":"power","hosts":["cp-2"],"isOn":true}},
+            {
+              "subject": "rules/cp-2/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-2 are missing: kube-proxy is stopped.",
+              "fact": {"kind":"rules","host":"cp-2","namespace":"default","name":"kubernetes","drift":{"rules":"missing","proxy":"stopped"}}
+            },
+            {
+              "subject": "rules/cp-2/kube-system/kube-dns",
+              "rank": 2,
+              "text": "The rules for Service kube-system/kube-dns on cp-2 are missing: kube-proxy is stopped.",
+              "fact": {"kind":"rules","host":"cp-2","namespace":"kube-system","name":"kube-dns","drift":{"rules":"missing","proxy":"stopped"}}
+            }
           ]
         },
         {
           "atUs": 65000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is starting."},
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 is starting."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 is starting."},
-            {"subject":"kubelet on cp-1","rank":4,"text":"kubelet on cp-1 is running."},
-            {"subject":"kube-proxy on cp-1","rank":4,"text":"kube-proxy on cp-1 is starting."},
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 is starting."},
-            {"subject":"kube-controller-manager on cp-2","rank":4,"text":"kube-controller-manager on cp-2 is starting."},
-            {"subject":"kube-scheduler on cp-2","rank":4,"text":"kube-scheduler on cp-2 is starting."},
-            {"subject":"kubelet on cp-2","rank":4,"text":"kubelet on cp-2 is running."},
-            {"subject":"kube-proxy on cp-2","rank":4,"text":"kube-proxy on cp-2 is starting."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            },
+            {"subject":"kubelet on cp-1","rank":4,"text":"kubelet on cp-1 is running.","fact":{"kind":"component","host":"cp-1","name":"kubelet","change":"running"}},
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 4,
+              "text": "kube-proxy on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"starting"}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"starting"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 4,
+              "text": "kube-scheduler on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"starting"}
+            },
+            {"subject":"kubelet on cp-2","rank":4,"text":"kubelet on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"kubelet","change":"running"}},
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 4,
+              "text": "kube-proxy on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 66000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."},
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is running, but can’t use the API."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            },
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"running"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 67000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            }
+          ]
         },
         {
           "atUs": 68000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is running."},
-            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is running."}
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"running"}
+            },
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"running"}
+            }
           ]
         },
         {
           "atUs": 71000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":3,"backendsUp":2}}]
         },
         {
           "atUs": 72000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":3,"backendsUp":3}}]
         },
         {
           "atUs": 154430000,
-          "health": {"api":{"level":"partial","reason":"an API server still sends requests to etcd-1","subject":"etcd-1"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"power/etcd-1","rank":4,"text":"etcd-1 powered off."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"dead-members","hosts":["etcd-1"]},"subject":"etcd-1"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"power/etcd-1","rank":4,"text":"etcd-1 powered off.","fact":{"kind":"power","hosts":["etcd-1"],"isOn":false}}]
         },
         {"atUs":168000000,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]}
       ],
@@ -1973,14 +2095,14 @@ two-members:
       "components": [
         {"host":"lb","name":"haproxy","status":"running","problem":"no backends"},
         {"host":"cp-1","name":"kube-apiserver","status":"running","problem":"not ready"},
-        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"standby","leaseExpiryUs":235324721},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"standby"},
         {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","leaseExpiryUs":237312677},
         {"host":"cp-1","name":"kubelet","status":"running"},
         {"host":"cp-1","name":"containerd","status":"running"},
         {"host":"cp-1","name":"kube-proxy","status":"running"},
         {"host":"cp-2","name":"kube-apiserver","status":"running","problem":"not ready"},
-        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"standby","leaseExpiryUs":235843582},
-        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"standby","leaseExpiryUs":234671673},
+        {"host":"cp-2","name":"kube-controller-manager","status":"running","role":"standby"},
+        {"host":"cp-2","name":"kube-scheduler","status":"running","role":"standby"},
         {"host":"cp-2","name":"kubelet","status":"running"},
         {"host":"cp-2","name":"containerd","status":"running"},
         {"host":"cp-2","name":"kube-proxy","status":"running"},
@@ -2054,7 +2176,7 @@ two-members:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"failing"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"failing"}
       ],
-      "etcd": {"members":3,"available":1,"hasQuorum":false},
+      "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
       "nodes": [
         {
           "name": "cp-1",
@@ -2380,7 +2502,10 @@ two-members:
       "actions": [{"atUs":61425705,"request":"create configmaps/one-is-enough","status":201,"kind":"ConfigMap","namespace":"default","name":"one-is-enough","subresource":""}],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-3/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {
+      "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-3/etcd"},
+      "app": {"name":"web","isServed":true,"level":"up"}
+    },
     "outputs": [
       ["sleep 30","\r"],
       ["kubectl get nodes","\rUnable to connect to the server: EOF\r",""],
@@ -2396,26 +2521,68 @@ two-members:
         {"atUs":222439999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 222440000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-3/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-3/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"power/etcd-2","rank":4,"text":"etcd-2 powered off."},
-            {"subject":"quorum","rank":3,"text":"etcd lost quorum: 1 of 3 members available, so writes fail.","label":"quorum lost"}
+            {"subject":"power/etcd-2","rank":4,"text":"etcd-2 powered off.","fact":{"kind":"power","hosts":["etcd-2"],"isOn":false}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd lost quorum: 1 of 3 members available, so writes fail.",
+              "label": "quorum lost",
+              "fact": {"kind":"quorum","change":"lost","available":1,"members":3}
+            }
           ]
         },
         {
           "atUs": 232000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-3/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: etcd has no quorum.","label":"cp-1 marked down"}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-3/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: etcd has no quorum.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":2,"cause":"no quorum"}
+            }
+          ]
         },
         {
           "atUs": 233000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-3/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: etcd has no quorum.","label":"cp-2 marked down"}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-3/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: etcd has no quorum.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":1,"cause":"no quorum"}
+            }
+          ]
         },
         {
           "atUs": 234000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-3/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: etcd has no quorum. No backends are left.","label":"cp-3 marked down"}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-3/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: etcd has no quorum. No backends are left.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":0,"cause":"no quorum"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2663,7 +2830,7 @@ back:
         {"from":{"host":"etcd-1","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"etcd-2","name":"etcd"},"to":{"host":"etcd-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3035,40 +3202,64 @@ back:
       "entries": [
         {
           "atUs": 265449999,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-3/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-3/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": []
         },
         {
           "atUs": 265450000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-3/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"power/etcd-1","rank":4,"text":"etcd-1 powered on."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-3/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [{"subject":"power/etcd-1","rank":4,"text":"etcd-1 powered on.","fact":{"kind":"power","hosts":["etcd-1"],"isOn":true}}]
         },
         {
           "atUs": 266000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"quorum","rank":3,"text":"etcd has quorum: 2 of 3 members available.","label":"quorum back"},
-            {"subject":"leader/etcd","rank":2,"text":"etcd-3 was elected etcd leader for term 3.","label":"new etcd leader"},
-            {"subject":"etcd on etcd-1","rank":0,"text":"etcd on etcd-1 is running."}
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd has quorum: 2 of 3 members available.",
+              "label": "quorum back",
+              "fact": {"kind":"quorum","change":"regained","available":2,"members":3}
+            },
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "etcd-3 was elected etcd leader for term 3.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"etcd-3","name":"etcd","hasPeers":true,"term":3}
+            },
+            {"subject":"etcd on etcd-1","rank":0,"text":"etcd on etcd-1 is running.","fact":{"kind":"component","host":"etcd-1","name":"etcd","change":"running"}}
           ]
         },
         {
           "atUs": 268000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader.","label":"new scheduler leader"},
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":true}
+            },
+            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":3,"backendsUp":1}}
           ]
         },
         {
           "atUs": 269000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":3,"backendsUp":2}}]
         },
         {
           "atUs": 270000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up."}]
+          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up.","fact":{"kind":"backend","host":"cp-3","isUp":true,"backends":3,"backendsUp":3}}]
         },
         {
           "atUs": 283000000,
@@ -3078,7 +3269,8 @@ back:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-3 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         }
@@ -3293,7 +3485,7 @@ your-turn:
         {"from":{"host":"cp-2","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"},
         {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

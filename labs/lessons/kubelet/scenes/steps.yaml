@@ -100,7 +100,7 @@ pods:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -392,7 +392,14 @@ pods:
         {
           "atUs": 29284526,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 30000000,
@@ -402,20 +409,27 @@ pods:
               "subject": "pod/default/shop-679786b6f9-dbxpk",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-679786b6f9-dbxpk","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-dbxpk","count":2,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
             {
               "subject": "pod/default/shop-679786b6f9-nh9cw",
               "rank": 1,
               "text": "Pod shop-679786b6f9-nh9cw was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-nh9cw","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-nh9cw","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         },
         {
           "atUs": 31000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -576,7 +590,7 @@ crash:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -870,7 +884,7 @@ crash:
               "subject": "pod/default/crash",
               "rank": 1,
               "text": "Pod crash was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"crash"}
+              "fact": {"kind":"pod","namespace":"default","name":"crash","count":1,"change":"created"}
             }
           ]
         },
@@ -878,13 +892,25 @@ crash:
           "atUs": 38000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"pod/default/crash","rank":1,"text":"Pod crash was assigned to worker-2.","pod":{"change":"assigned","count":1,"namespace":"default","name":"crash"}}
+            {
+              "subject": "pod/default/crash",
+              "rank": 1,
+              "text": "Pod crash was assigned to worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"crash","count":1,"change":"assigned","node":"worker-2"}
+            }
           ]
         },
         {
           "atUs": 39000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"pod/default/crash","rank":0,"text":"Pod crash became ready on worker-2."}]
+          "events": [
+            {
+              "subject": "pod/default/crash",
+              "rank": 0,
+              "text": "Pod crash became ready on worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"crash","count":1,"change":"ready","node":"worker-2"}
+            }
+          ]
         },
         {
           "atUs": 40000000,
@@ -894,14 +920,21 @@ crash:
               "subject": "pod/default/crash",
               "rank": 1,
               "text": "Pod crash had a container restarted on worker-2.",
-              "pod": {"change":"restarted","count":1,"namespace":"default","name":"crash"}
+              "fact": {"kind":"pod","namespace":"default","name":"crash","count":1,"change":"restarted","node":"worker-2"}
             }
           ]
         },
         {
           "atUs": 41000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"pod/default/crash","rank":1,"text":"Pod crash is in a crash loop: a container keeps exiting."}]
+          "events": [
+            {
+              "subject": "pod/default/crash",
+              "rank": 1,
+              "text": "Pod crash is in a crash loop: a container keeps exiting.",
+              "fact": {"kind":"pod","namespace":"default","name":"crash","count":1,"change":"crash-loop","isInit":false,"isOutOfMemory":false}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1097,7 +1130,7 @@ mirror:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1391,7 +1424,9 @@ mirror:
         {
           "atUs": 100362043,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"pod/default/crash","rank":2,"text":"Pod crash was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"crash"}}]
+          "events": [
+            {"subject":"pod/default/crash","rank":2,"text":"Pod crash was deleted.","fact":{"kind":"pod","namespace":"default","name":"crash","count":1,"change":"deleted"}}
+          ]
         },
         {
           "atUs": 100370123,
@@ -1401,7 +1436,8 @@ mirror:
               "subject": "mirror/kube-system/kube-apiserver-cp-1",
               "rank": 4,
               "text": "Mirror pod kube-apiserver-cp-1 was deleted, but its container kept running.",
-              "label": "mirror pod deleted"
+              "label": "mirror pod deleted",
+              "fact": {"kind":"mirror-pod-deleted","namespace":"kube-system","name":"kube-apiserver-cp-1"}
             }
           ]
         }
@@ -1516,7 +1552,7 @@ silent:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1825,16 +1861,55 @@ silent:
         {
           "atUs": 103381443,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kubelet on worker-1","rank":4,"text":"kubelet on worker-1 stopped."}]
+          "events": [
+            {
+              "subject": "kubelet on worker-1",
+              "rank": 4,
+              "text": "kubelet on worker-1 stopped.",
+              "fact": {"kind":"component","host":"worker-1","name":"kubelet","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 159000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is NotReady: its kubelet stopped sending heartbeats.","label":"worker-1 NotReady"},
-            {"subject":"pod/default/shop-679786b6f9-dbxpk","rank":1,"text":"2 pods on worker-1 will be evicted in about 5 minutes."},
-            {"subject":"pod/default/web-1","rank":1,"text":"Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it."},
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 1 of 3 pods ready."}
+            {
+              "subject": "node/worker-1",
+              "rank": 2,
+              "text": "Node worker-1 is NotReady: its kubelet stopped sending heartbeats.",
+              "label": "worker-1 NotReady",
+              "fact": {"kind":"node","host":"worker-1","change":"not-ready","isSilent":true}
+            },
+            {
+              "subject": "pod/default/shop-679786b6f9-dbxpk",
+              "rank": 1,
+              "text": "2 pods on worker-1 will be evicted in about 5 minutes.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-679786b6f9-dbxpk",
+                "count": 2,
+                "change": "eviction-due",
+                "node": "worker-1",
+                "isBare": false,
+                "seconds": 300,
+                "owner": "shop",
+                "replicaSet": "shop-679786b6f9"
+              }
+            },
+            {
+              "subject": "pod/default/web-1",
+              "rank": 1,
+              "text": "Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"eviction-due","node":"worker-1","isBare":true,"seconds":300}
+            },
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 1 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":1,"desired":3}
+            }
           ]
         }
       ],
@@ -1948,7 +2023,7 @@ given-up:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2305,20 +2380,50 @@ given-up:
           "atUs": 459000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"pod/default/shop-679786b6f9-dbxpk","rank":2,"text":"2 pods were evicted from worker-1.","label":"pods evicted"},
-            {"subject":"pod/default/web-1","rank":2,"text":"Pod web-1 was evicted from worker-1, with no controller to replace it."},
+            {
+              "subject": "pod/default/shop-679786b6f9-dbxpk",
+              "rank": 2,
+              "text": "2 pods were evicted from worker-1.",
+              "label": "pods evicted",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-679786b6f9-dbxpk",
+                "count": 2,
+                "change": "evicted",
+                "node": "worker-1",
+                "isBare": false,
+                "owner": "shop",
+                "replicaSet": "shop-679786b6f9",
+                "evictedPods": 3
+              }
+            },
+            {
+              "subject": "pod/default/web-1",
+              "rank": 2,
+              "text": "Pod web-1 was evicted from worker-1, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"evicted","node":"worker-1","isBare":true}
+            },
             {
               "subject": "pod/default/shop-679786b6f9-d5mqq",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-679786b6f9-d5mqq","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-d5mqq","count":2,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         },
         {
           "atUs": 460000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready.","label":"replacements running"}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "label": "replacements running",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3,"isReplaced":true}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2432,7 +2537,7 @@ returns:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2734,14 +2839,21 @@ returns:
         {
           "atUs": 529401386,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kubelet on worker-1","rank":4,"text":"kubelet on worker-1 is running."}]
+          "events": [
+            {
+              "subject": "kubelet on worker-1",
+              "rank": 4,
+              "text": "kubelet on worker-1 is running.",
+              "fact": {"kind":"component","host":"worker-1","name":"kubelet","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 530000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready"},
-            {"subject":"stopped/worker-1","rank":1,"text":"The kubelet on worker-1 stopped the evicted pods."}
+            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready","fact":{"kind":"node","host":"worker-1","change":"ready"}},
+            {"subject":"stopped/worker-1","rank":1,"text":"The kubelet on worker-1 stopped the evicted pods.","fact":{"kind":"evicted-stopped","host":"worker-1"}}
           ]
         }
       ],
@@ -2852,7 +2964,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

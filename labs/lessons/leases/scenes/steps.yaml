@@ -205,7 +205,7 @@ holder:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -820,7 +820,7 @@ two-elections:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1214,7 +1214,15 @@ two-elections:
         {
           "atUs": 32000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/etcd","rank":2,"text":"cp-2 was elected etcd leader for term 3.","label":"new etcd leader"}]
+          "events": [
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-2 was elected etcd leader for term 3.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"cp-2","name":"etcd","hasPeers":true,"term":3}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1435,7 +1443,7 @@ cannot-renew:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1823,30 +1831,74 @@ cannot-renew:
         {"atUs":35089999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 35091372,
-          "health": {"api":{"level":"partial","reason":"the API server on cp-1 is frozen","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is frozen: the process exists but doesn’t respond."}]
+          "health": {
+            "api": {"level":"partial","obstacle":{"kind":"frozen","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is frozen: the process exists but doesn’t respond.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"frozen"}
+            }
+          ]
         },
         {
           "atUs": 47000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":2,"text":"kube-controller-manager on cp-1 exited and is waiting to be restarted."},
-            {"subject":"kube-scheduler on cp-1","rank":2,"text":"kube-scheduler on cp-1 exited and is waiting to be restarted."},
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is frozen.","label":"cp-1 marked down"}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"exited"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"exited"}
+            },
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is frozen.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":2,"cause":"frozen"}
+            }
           ]
         },
         {
           "atUs": 48000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is starting."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 52000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-2 acquired the Lease and is now the leader.","label":"new scheduler leader"}]
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-2 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-2","name":"kube-scheduler","hasPeers":true}
+            }
+          ]
         },
         {
           "atUs": 54000000,
@@ -1856,14 +1908,22 @@ cannot-renew:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-2 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-2","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         },
         {
           "atUs": 58000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2080,7 +2140,7 @@ go-on:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2469,12 +2529,19 @@ go-on:
         {
           "atUs": 63101426,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 resumed."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 resumed.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"resumed"}
+            }
+          ]
         },
         {
           "atUs": 67000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":3,"backendsUp":3}}]
         }
       ],
       "inputs": [
@@ -2676,7 +2743,7 @@ holder-off:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"}
       ],
-      "etcd": {"members":3,"available":2,"hasQuorum":true},
+      "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3056,45 +3123,85 @@ holder-off:
         {
           "atUs": 87000000,
           "health": {
-            "api": {"level":"partial","reason":"the etcd member on cp-2 isn’t listening on port 2379","subject":"cp-2/etcd"},
+            "api": {"level":"partial","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-2","port":2379},"subject":"cp-2/etcd"},
             "app": {"name":"web","isServed":true,"level":"up"}
           },
           "events": [
-            {"subject":"kube-controller-manager on cp-2","rank":4,"text":"kube-controller-manager on cp-2 stopped."},
-            {"subject":"kubelet on cp-2","rank":4,"text":"kubelet on cp-2 stopped."},
-            {"subject":"containerd on cp-2","rank":4,"text":"containerd on cp-2 stopped."},
-            {"subject":"kube-proxy on cp-2","rank":4,"text":"kube-proxy on cp-2 stopped."}
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-2 stopped.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"stopped"}
+            },
+            {"subject":"kubelet on cp-2","rank":4,"text":"kubelet on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"kubelet","change":"stopped"}},
+            {"subject":"containerd on cp-2","rank":4,"text":"containerd on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"containerd","change":"stopped"}},
+            {"subject":"kube-proxy on cp-2","rank":4,"text":"kube-proxy on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"kube-proxy","change":"stopped"}}
           ]
         },
         {
           "atUs": 92000000,
           "health": {
-            "api": {"level":"partial","reason":"the etcd member on cp-2 isn’t listening on port 2379","subject":"cp-2/etcd"},
+            "api": {"level":"partial","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-2","port":2379},"subject":"cp-2/etcd"},
             "app": {"name":"web","isServed":true,"level":"up"}
           },
-          "events": [{"subject":"kube-scheduler on cp-2","rank":4,"text":"kube-scheduler on cp-2 stopped."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 4,
+              "text": "kube-scheduler on cp-2 stopped.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 94000000,
-          "health": {"api":{"level":"partial","reason":"the etcd member on cp-2 isn’t running","subject":"cp-2/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"partial","obstacle":{"kind":"not-running","server":"etcd","host":"cp-2"},"subject":"cp-2/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped."},
-            {"subject":"leader/etcd","rank":2,"text":"cp-1 was elected etcd leader for term 4.","label":"new etcd leader"},
-            {"subject":"rules/cp-2/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-2 are stale: kube-proxy is stopped."}
+            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"stopped"}},
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-1 was elected etcd leader for term 4.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"etcd","hasPeers":true,"term":4}
+            },
+            {
+              "subject": "rules/cp-2/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-2 are stale: kube-proxy is stopped.",
+              "fact": {"kind":"rules","host":"cp-2","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"stopped"}}
+            }
           ]
         },
         {
           "atUs": 96214544,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off."},
-            {"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: the host is powered off.","label":"cp-2 marked down"}
+            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off.","fact":{"kind":"power","hosts":["cp-2"],"isOn":false}},
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: the host is powered off.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":2,"cause":"off"}
+            }
           ]
         },
         {
           "atUs": 102000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-3 acquired the Lease and is now the leader.","label":"new scheduler leader"}]
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-3 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"kube-scheduler","hasPeers":true}
+            }
+          ]
         },
         {
           "atUs": 104000000,
@@ -3104,7 +3211,8 @@ holder-off:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-3 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         }
@@ -3331,7 +3439,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

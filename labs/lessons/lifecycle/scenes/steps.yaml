@@ -98,7 +98,7 @@ phases:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -480,12 +480,17 @@ phases:
           "atUs": 27293659,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"service/default/shop","rank":4,"text":"Service shop was created with ClusterIP 10.98.255.36."},
+            {
+              "subject": "service/default/shop",
+              "rank": 4,
+              "text": "Service shop was created with ClusterIP 10.98.255.36.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"created","clusterIP":"10.98.255.36"}
+            },
             {
               "subject": "pod/default/shop",
               "rank": 1,
               "text": "Pod shop was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop","count":1,"change":"created","node":"worker-2"}
             }
           ]
         }
@@ -652,7 +657,7 @@ init:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1325,7 +1330,7 @@ readiness:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1639,7 +1644,7 @@ readiness:
       ],
       "programs": []
     },
-    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
     "outputs": [
       ["kubectl exec shop -- mv /usr/share/nginx/html/index.html /tmp/","\rDefaulted container \"nginx\" out of: nginx, download (init)\r",""],
       ["sleep 20","\r"],
@@ -1726,10 +1731,20 @@ readiness:
         {"atUs":58319999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 71000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
           "events": [
-            {"subject":"service/default/shop","rank":2,"text":"Service shop has no ready endpoints."},
-            {"subject":"pod/default/shop","rank":0,"text":"Pod shop was marked not ready."}
+            {
+              "subject": "service/default/shop",
+              "rank": 2,
+              "text": "Service shop has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":0}
+            },
+            {
+              "subject": "pod/default/shop",
+              "rank": 0,
+              "text": "Pod shop was marked not ready.",
+              "fact": {"kind":"pod","namespace":"default","name":"shop","count":1,"change":"unready"}
+            }
           ]
         }
       ],
@@ -1842,7 +1857,7 @@ crash-loop:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2170,7 +2185,7 @@ crash-loop:
       ],
       "programs": []
     },
-    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
     "outputs": [
       ["kubectl run db --image=mysql:8.4","\rpod/db created\r",""],
       ["sleep 60","\r"],
@@ -2190,38 +2205,66 @@ crash-loop:
     "keyMoment": {
       "scene": {"atUs":141450000,"machines":{"2":{"pods":{"1":{"etcd":{"commitIndex":600,"appliedIndex":600,"revision":562}}}}}},
       "entries": [
-        {"atUs":81439999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},"events":[]},
+        {"atUs":81439999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},"events":[]},
         {
           "atUs": 81444628,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"pod/default/db","rank":1,"text":"Pod db was created, with no node yet.","pod":{"change":"created","count":1,"namespace":"default","name":"db"}}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "pod/default/db",
+              "rank": 1,
+              "text": "Pod db was created, with no node yet.",
+              "fact": {"kind":"pod","namespace":"default","name":"db","count":1,"change":"created"}
+            }
+          ]
         },
         {
           "atUs": 82000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"pod/default/db","rank":1,"text":"Pod db was assigned to worker-2.","pod":{"change":"assigned","count":1,"namespace":"default","name":"db"}}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "pod/default/db",
+              "rank": 1,
+              "text": "Pod db was assigned to worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"db","count":1,"change":"assigned","node":"worker-2"}
+            }
+          ]
         },
         {
           "atUs": 95000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"pod/default/db","rank":0,"text":"Pod db became ready on worker-2."}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "pod/default/db",
+              "rank": 0,
+              "text": "Pod db became ready on worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"db","count":1,"change":"ready","node":"worker-2"}
+            }
+          ]
         },
         {
           "atUs": 97000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
           "events": [
             {
               "subject": "pod/default/db",
               "rank": 1,
               "text": "Pod db had a container restarted on worker-2.",
-              "pod": {"change":"restarted","count":1,"namespace":"default","name":"db"}
+              "fact": {"kind":"pod","namespace":"default","name":"db","count":1,"change":"restarted","node":"worker-2"}
             }
           ]
         },
         {
           "atUs": 98000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"pod/default/db","rank":1,"text":"Pod db is in a crash loop: a container keeps exiting."}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "pod/default/db",
+              "rank": 1,
+              "text": "Pod db is in a crash loop: a container keeps exiting.",
+              "fact": {"kind":"pod","namespace":"default","name":"db","count":1,"change":"crash-loop","isInit":false,"isOutOfMemory":false}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2413,7 +2456,7 @@ liveness:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2730,7 +2773,7 @@ liveness:
       ],
       "programs": []
     },
-    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
     "outputs": [
       ["kubectl replace --force -f db.yaml","\rpod \"db\" deleted from default namespace\r","pod/db replaced\r",""],
       ["sleep 30","\r"],
@@ -2778,25 +2821,42 @@ liveness:
         }
       },
       "entries": [
-        {
-          "atUs": 144449999,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": []
-        },
+        {"atUs":144449999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},"events":[]},
         {
           "atUs": 144523097,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"pod/default/db","rank":1,"text":"Pod db was created, with no node yet.","pod":{"change":"created","count":1,"namespace":"default","name":"db"}}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "pod/default/db",
+              "rank": 1,
+              "text": "Pod db was created, with no node yet.",
+              "fact": {"kind":"pod","namespace":"default","name":"db","count":1,"change":"created"}
+            }
+          ]
         },
         {
           "atUs": 145000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"pod/default/db","rank":1,"text":"Pod db was assigned to worker-1.","pod":{"change":"assigned","count":1,"namespace":"default","name":"db"}}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "pod/default/db",
+              "rank": 1,
+              "text": "Pod db was assigned to worker-1.",
+              "fact": {"kind":"pod","namespace":"default","name":"db","count":1,"change":"assigned","node":"worker-1"}
+            }
+          ]
         },
         {
           "atUs": 158000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"pod/default/db","rank":0,"text":"Pod db became ready on worker-1."}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "pod/default/db",
+              "rank": 0,
+              "text": "Pod db became ready on worker-1.",
+              "fact": {"kind":"pod","namespace":"default","name":"db","count":1,"change":"ready","node":"worker-1"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2969,7 +3029,7 @@ diagnose:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3308,7 +3368,7 @@ diagnose:
       ],
       "programs": []
     },
-    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
     "outputs": [
       ["kubectl apply -f report.yaml","\rdeployment.apps/report created\r",""],
       ["sleep 20","\r"],
@@ -3444,49 +3504,94 @@ diagnose:
         }
       },
       "entries": [
-        {
-          "atUs": 255699999,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": []
-        },
+        {"atUs":255699999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},"events":[]},
         {
           "atUs": 255706472,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"Deployment/default/report","rank":4,"text":"Deployment report was created."}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "Deployment/default/report",
+              "rank": 4,
+              "text": "Deployment report was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"report","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 256000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
           "events": [
             {
               "subject": "pod/default/report-6449f47fd6-99545",
               "rank": 1,
               "text": "Pod report-6449f47fd6-99545 was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"report-6449f47fd6-99545","owner":"report","replicaSet":"report-6449f47fd6"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "report-6449f47fd6-99545",
+                "count": 1,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "report",
+                "replicaSet": "report-6449f47fd6"
+              }
             }
           ]
         },
         {
           "atUs": 257000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"ready/Deployment/default/report","rank":1,"text":"Deployment report has 1 of 1 pod ready."}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "ready/Deployment/default/report",
+              "rank": 1,
+              "text": "Deployment report has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"report","ready":1,"desired":1}
+            }
+          ]
         },
         {
           "atUs": 259000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
           "events": [
             {
               "subject": "pod/default/report-6449f47fd6-99545",
               "rank": 1,
               "text": "Pod report-6449f47fd6-99545 had a container restarted on worker-1.",
-              "pod": {"change":"restarted","count":1,"namespace":"default","name":"report-6449f47fd6-99545","owner":"report","replicaSet":"report-6449f47fd6"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "report-6449f47fd6-99545",
+                "count": 1,
+                "change": "restarted",
+                "node": "worker-1",
+                "owner": "report",
+                "replicaSet": "report-6449f47fd6"
+              }
             }
           ]
         },
         {
           "atUs": 260000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": [{"subject":"pod/default/report-6449f47fd6-99545","rank":1,"text":"Pod report-6449f47fd6-99545 is in a crash loop: a container keeps running out of memory."}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},
+          "events": [
+            {
+              "subject": "pod/default/report-6449f47fd6-99545",
+              "rank": 1,
+              "text": "Pod report-6449f47fd6-99545 is in a crash loop: a container keeps running out of memory.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "report-6449f47fd6-99545",
+                "count": 1,
+                "change": "crash-loop",
+                "isInit": false,
+                "isOutOfMemory": true,
+                "owner": "report",
+                "replicaSet": "report-6449f47fd6"
+              }
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3670,7 +3775,7 @@ terminate:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4177,25 +4282,36 @@ terminate:
         "health": {"app":{"name":"shop","isServed":true,"level":"up"},"otherApps":null}
       },
       "entries": [
-        {
-          "atUs": 293719999,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"its Service has no ready endpoints"}},
-          "events": []
-        },
+        {"atUs":293719999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-endpoints"}}},"events":[]},
         {
           "atUs": 295000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"service/default/shop","rank":1,"text":"Service shop has 1 ready endpoint."},
-            {"subject":"pod/default/shop","rank":0,"text":"Pod shop became ready on worker-2."}
+            {
+              "subject": "service/default/shop",
+              "rank": 1,
+              "text": "Service shop has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":1}
+            },
+            {
+              "subject": "pod/default/shop",
+              "rank": 0,
+              "text": "Pod shop became ready on worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"shop","count":1,"change":"ready","node":"worker-2"}
+            }
           ]
         },
         {
           "atUs": 303792026,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/shop","rank":2,"text":"Pod shop was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"shop"}},
-            {"subject":"service/default/shop","rank":2,"text":"Service shop has no ready endpoints."}
+            {"subject":"pod/default/shop","rank":2,"text":"Pod shop was deleted.","fact":{"kind":"pod","namespace":"default","name":"shop","count":1,"change":"deleted"}},
+            {
+              "subject": "service/default/shop",
+              "rank": 2,
+              "text": "Service shop has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":0}
+            }
           ]
         }
       ],
@@ -4316,7 +4432,7 @@ sigterm:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4665,7 +4781,7 @@ sigterm:
               "subject": "pod/default/sleeper",
               "rank": 1,
               "text": "Pod sleeper was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"sleeper"}
+              "fact": {"kind":"pod","namespace":"default","name":"sleeper","count":1,"change":"created"}
             }
           ]
         },
@@ -4677,19 +4793,33 @@ sigterm:
               "subject": "pod/default/sleeper",
               "rank": 1,
               "text": "Pod sleeper was assigned to worker-2.",
-              "pod": {"change":"assigned","count":1,"namespace":"default","name":"sleeper"}
+              "fact": {"kind":"pod","namespace":"default","name":"sleeper","count":1,"change":"assigned","node":"worker-2"}
             }
           ]
         },
         {
           "atUs": 438000000,
           "health": {"api":{"level":"up"},"app":{"name":"report","isServed":false,"level":"running"},"otherApps":[{"name":"catalog","level":"up"},{"name":"web","level":"up"}]},
-          "events": [{"subject":"pod/default/sleeper","rank":0,"text":"Pod sleeper became ready on worker-2."}]
+          "events": [
+            {
+              "subject": "pod/default/sleeper",
+              "rank": 0,
+              "text": "Pod sleeper became ready on worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"sleeper","count":1,"change":"ready","node":"worker-2"}
+            }
+          ]
         },
         {
           "atUs": 442000000,
           "health": {"api":{"level":"up"},"app":{"name":"report","isServed":false,"level":"running"},"otherApps":[{"name":"catalog","level":"up"},{"name":"web","level":"up"}]},
-          "events": [{"subject":"pod/default/sleeper","rank":2,"text":"Pod sleeper was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"sleeper"}}]
+          "events": [
+            {
+              "subject": "pod/default/sleeper",
+              "rank": 2,
+              "text": "Pod sleeper was deleted.",
+              "fact": {"kind":"pod","namespace":"default","name":"sleeper","count":1,"change":"deleted"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -4862,7 +4992,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

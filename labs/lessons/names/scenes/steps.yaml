@@ -100,7 +100,7 @@ name:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -420,7 +420,14 @@ name:
         {
           "atUs": 26284557,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 27000000,
@@ -430,25 +437,39 @@ name:
               "subject": "pod/default/shop-679786b6f9-qxxd4",
               "rank": 1,
               "text": "Pod shop-679786b6f9-qxxd4 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-qxxd4","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-qxxd4","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
             {
               "subject": "pod/default/shop-679786b6f9-z7d7j",
               "rank": 1,
               "text": "Pod shop-679786b6f9-z7d7j was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-z7d7j","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-z7d7j","count":1,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         },
         {
           "atUs": 28000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 2 of 2 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":2,"desired":2}
+            }
+          ]
         },
         {
           "atUs": 31290252,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"service/default/shop","rank":4,"text":"Service shop was created with ClusterIP 10.96.215.62."}]
+          "events": [
+            {
+              "subject": "service/default/shop",
+              "rank": 4,
+              "text": "Service shop was created with ClusterIP 10.96.215.62.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"created","clusterIP":"10.96.215.62"}
+            }
+          ]
         },
         {
           "atUs": 31296322,
@@ -458,22 +479,39 @@ name:
               "subject": "pod/default/tools",
               "rank": 1,
               "text": "Pod tools was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"tools"}
+              "fact": {"kind":"pod","namespace":"default","name":"tools","count":1,"change":"created"}
             },
-            {"subject":"service/default/shop","rank":1,"text":"Service shop has 2 ready endpoints."}
+            {
+              "subject": "service/default/shop",
+              "rank": 1,
+              "text": "Service shop has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":2}
+            }
           ]
         },
         {
           "atUs": 32000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/tools","rank":1,"text":"Pod tools was assigned to worker-1.","pod":{"change":"assigned","count":1,"namespace":"default","name":"tools"}}
+            {
+              "subject": "pod/default/tools",
+              "rank": 1,
+              "text": "Pod tools was assigned to worker-1.",
+              "fact": {"kind":"pod","namespace":"default","name":"tools","count":1,"change":"assigned","node":"worker-1"}
+            }
           ]
         },
         {
           "atUs": 33000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/tools","rank":0,"text":"Pod tools became ready on worker-1."}]
+          "events": [
+            {
+              "subject": "pod/default/tools",
+              "rank": 0,
+              "text": "Pod tools became ready on worker-1.",
+              "fact": {"kind":"pod","namespace":"default","name":"tools","count":1,"change":"ready","node":"worker-1"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -588,7 +626,7 @@ outside:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1017,7 +1055,7 @@ query-log:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1322,27 +1360,60 @@ query-log:
           "atUs": 46000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"Deployment/kube-system/coredns","rank":4,"text":"Deployment kube-system/coredns is rolling out ReplicaSet coredns-6f547f8c4b."},
+            {
+              "subject": "Deployment/kube-system/coredns",
+              "rank": 4,
+              "text": "Deployment kube-system/coredns is rolling out ReplicaSet coredns-6f547f8c4b.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"kube-system","name":"coredns","change":"rolling-out","replicaSet":"coredns-6f547f8c4b"}
+            },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-cx96t",
               "rank": 2,
               "text": "Pod kube-system/coredns-5f666556b4-cx96t was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"kube-system","name":"coredns-5f666556b4-cx96t","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"coredns-5f666556b4-cx96t","count":1,"change":"deleted","owner":"coredns","replicaSet":"coredns-5f666556b4"}
             },
             {
               "subject": "pod/kube-system/coredns-6f547f8c4b-7fcw4",
               "rank": 1,
               "text": "Pod kube-system/coredns-6f547f8c4b-7fcw4 was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"coredns-6f547f8c4b-7fcw4","owner":"coredns","replicaSet":"coredns-6f547f8c4b"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-6f547f8c4b-7fcw4",
+                "count": 1,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "coredns",
+                "replicaSet": "coredns-6f547f8c4b"
+              }
             },
             {
               "subject": "pod/kube-system/coredns-6f547f8c4b-hn676",
               "rank": 1,
               "text": "Pod kube-system/coredns-6f547f8c4b-hn676 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"coredns-6f547f8c4b-hn676","owner":"coredns","replicaSet":"coredns-6f547f8c4b"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-6f547f8c4b-hn676",
+                "count": 1,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "coredns",
+                "replicaSet": "coredns-6f547f8c4b"
+              }
             },
-            {"subject":"ready/Deployment/kube-system/coredns","rank":0,"text":"Deployment kube-system/coredns has 1 of 2 pods ready."},
-            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 1 ready endpoint."}
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 0,
+              "text": "Deployment kube-system/coredns has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":1,"desired":2}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 0,
+              "text": "Service kube-system/kube-dns has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":1}
+            }
           ]
         },
         {
@@ -1353,10 +1424,20 @@ query-log:
               "subject": "pod/kube-system/coredns-5f666556b4-rrr6f",
               "rank": 2,
               "text": "Pod kube-system/coredns-5f666556b4-rrr6f was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"kube-system","name":"coredns-5f666556b4-rrr6f","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"coredns-5f666556b4-rrr6f","count":1,"change":"deleted","owner":"coredns","replicaSet":"coredns-5f666556b4"}
             },
-            {"subject":"ready/Deployment/kube-system/coredns","rank":1,"text":"Deployment kube-system/coredns has 2 of 2 pods ready."},
-            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 1,
+              "text": "Deployment kube-system/coredns has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 0,
+              "text": "Service kube-system/kube-dns has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":2}
+            }
           ]
         }
       ],
@@ -1477,7 +1558,7 @@ questions:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1922,7 +2003,7 @@ stale:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2286,7 +2367,14 @@ stale:
         {
           "atUs": 74464007,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-proxy on worker-1","rank":4,"text":"kube-proxy on worker-1 is frozen: the process exists but doesn’t respond."}]
+          "events": [
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 4,
+              "text": "kube-proxy on worker-1 is frozen: the process exists but doesn’t respond.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"frozen"}
+            }
+          ]
         },
         {
           "atUs": 75000000,
@@ -2296,35 +2384,80 @@ stale:
               "subject": "pod/kube-system/coredns-6f547f8c4b-7fcw4",
               "rank": 2,
               "text": "2 pods in kube-system were deleted.",
-              "pod": {"change":"deleted","count":2,"namespace":"kube-system","name":"coredns-6f547f8c4b-7fcw4","owner":"coredns","replicaSet":"coredns-6f547f8c4b"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"coredns-6f547f8c4b-7fcw4","count":2,"change":"deleted","owner":"coredns","replicaSet":"coredns-6f547f8c4b"}
             },
-            {"subject":"service/kube-system/kube-dns","rank":2,"text":"Service kube-system/kube-dns has no ready endpoints."},
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 2,
+              "text": "Service kube-system/kube-dns has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":0}
+            },
             {
               "subject": "pod/kube-system/coredns-6f547f8c4b-4tcr8",
               "rank": 1,
               "text": "Pod kube-system/coredns-6f547f8c4b-4tcr8 was created and assigned to cp-1.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"coredns-6f547f8c4b-4tcr8","owner":"coredns","replicaSet":"coredns-6f547f8c4b"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-6f547f8c4b-4tcr8",
+                "count": 1,
+                "change": "created",
+                "node": "cp-1",
+                "owner": "coredns",
+                "replicaSet": "coredns-6f547f8c4b"
+              }
             },
             {
               "subject": "pod/kube-system/coredns-6f547f8c4b-n4x2c",
               "rank": 1,
               "text": "Pod kube-system/coredns-6f547f8c4b-n4x2c was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"coredns-6f547f8c4b-n4x2c","owner":"coredns","replicaSet":"coredns-6f547f8c4b"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-6f547f8c4b-n4x2c",
+                "count": 1,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "coredns",
+                "replicaSet": "coredns-6f547f8c4b"
+              }
             },
-            {"subject":"ready/Deployment/kube-system/coredns","rank":0,"text":"Deployment kube-system/coredns has 0 of 2 pods ready."}
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 0,
+              "text": "Deployment kube-system/coredns has 0 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":0,"desired":2}
+            }
           ]
         },
         {
           "atUs": 79527629,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"rules/worker-1/kube-system/kube-dns","rank":2,"text":"The rules for Service kube-system/kube-dns on worker-1 are stale: kube-proxy is frozen."}]
+          "events": [
+            {
+              "subject": "rules/worker-1/kube-system/kube-dns",
+              "rank": 2,
+              "text": "The rules for Service kube-system/kube-dns on worker-1 are stale: kube-proxy is frozen.",
+              "fact": {"kind":"rules","host":"worker-1","namespace":"kube-system","name":"kube-dns","drift":{"rules":"stale","proxy":"frozen"}}
+            }
+          ]
         },
         {
           "atUs": 86000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"ready/Deployment/kube-system/coredns","rank":1,"text":"Deployment kube-system/coredns has 2 of 2 pods ready."},
-            {"subject":"service/kube-system/kube-dns","rank":1,"text":"Service kube-system/kube-dns has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 1,
+              "text": "Deployment kube-system/coredns has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 1,
+              "text": "Service kube-system/kube-dns has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":2}
+            }
           ]
         }
       ],
@@ -2442,7 +2575,7 @@ awake:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2845,7 +2978,14 @@ awake:
         {
           "atUs": 107589799,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-proxy on worker-1","rank":4,"text":"kube-proxy on worker-1 resumed."}]
+          "events": [
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 4,
+              "text": "kube-proxy on worker-1 resumed.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"resumed"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2961,7 +3101,7 @@ partition:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3343,14 +3483,24 @@ partition:
         "atUs": 178671515,
         "machines": {"2":{"pods":{"1":{"etcd":{"commitIndex":750,"appliedIndex":750,"revision":707}}}}},
         "links": [{"from":"worker-1","to":"worker-2","state":"cut"},{"from":"worker-2","to":"worker-1","state":"cut"}],
-        "health": {"app":{"level":"partial","reason":"worker-1 can’t reach worker-2","subject":"worker-2"}}
+        "health": {"app":{"level":"partial","obstacle":{"kind":"partitioned","from":"worker-1","host":"worker-2","isEverywhere":true},"subject":"worker-2"}}
       },
       "entries": [
         {"atUs":115629999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 115630000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","reason":"worker-1 can’t reach worker-2","subject":"worker-2"}},
-          "events": [{"subject":"link/worker-1/worker-2","rank":4,"text":"The network between worker-1 and worker-2 is partitioned."}]
+          "health": {
+            "api": {"level":"up"},
+            "app": {"name":"shop","isServed":true,"level":"partial","obstacle":{"kind":"partitioned","from":"worker-1","host":"worker-2","isEverywhere":true},"subject":"worker-2"}
+          },
+          "events": [
+            {
+              "subject": "link/worker-1/worker-2",
+              "rank": 4,
+              "text": "The network between worker-1 and worker-2 is partitioned.",
+              "fact": {"kind":"link","hosts":["worker-1","worker-2"],"faults":["cut"]}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3471,7 +3621,7 @@ plugin:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3882,19 +4032,48 @@ plugin:
         {
           "atUs": 182681350,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"cni/worker-1","rank":4,"text":"The pod network on worker-1 is not ready."}]
+          "events": [{"subject":"cni/worker-1","rank":4,"text":"The pod network on worker-1 is not ready.","fact":{"kind":"pod-network","host":"worker-1","isReady":false}}]
         },
         {
           "atUs": 192000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"node/worker-1","rank":2,"text":"Node worker-1 is NotReady.","label":"worker-1 NotReady"}]
+          "events": [
+            {
+              "subject": "node/worker-1",
+              "rank": 2,
+              "text": "Node worker-1 is NotReady.",
+              "label": "worker-1 NotReady",
+              "fact": {"kind":"node","host":"worker-1","change":"not-ready"}
+            }
+          ]
         },
         {
           "atUs": 196000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/shop-679786b6f9-z7d7j","rank":1,"text":"Pod shop-679786b6f9-z7d7j on worker-1 will be evicted in about 5 minutes."},
-            {"subject":"pod/default/tools","rank":1,"text":"2 pods on worker-1 will be evicted in about 5 minutes, with no controller to replace them."}
+            {
+              "subject": "pod/default/shop-679786b6f9-z7d7j",
+              "rank": 1,
+              "text": "Pod shop-679786b6f9-z7d7j on worker-1 will be evicted in about 5 minutes.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-679786b6f9-z7d7j",
+                "count": 1,
+                "change": "eviction-due",
+                "node": "worker-1",
+                "isBare": false,
+                "seconds": 300,
+                "owner": "shop",
+                "replicaSet": "shop-679786b6f9"
+              }
+            },
+            {
+              "subject": "pod/default/tools",
+              "rank": 1,
+              "text": "2 pods on worker-1 will be evicted in about 5 minutes, with no controller to replace them.",
+              "fact": {"kind":"pod","namespace":"default","name":"tools","count":2,"change":"eviction-due","node":"worker-1","isBare":true,"seconds":300}
+            }
           ]
         }
       ],
@@ -4016,7 +4195,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -297,7 +297,7 @@ list-cost:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1010,7 +1010,7 @@ flood:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1590,7 +1590,14 @@ flood:
         {
           "atUs": 33238026,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"DaemonSet/monitoring/node-agent","rank":4,"text":"DaemonSet monitoring/node-agent was created."}]
+          "events": [
+            {
+              "subject": "DaemonSet/monitoring/node-agent",
+              "rank": 4,
+              "text": "DaemonSet monitoring/node-agent was created.",
+              "fact": {"kind":"workload","type":"DaemonSet","namespace":"monitoring","name":"node-agent","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 34000000,
@@ -1600,48 +1607,62 @@ flood:
               "subject": "pod/monitoring/node-agent-6vq4r",
               "rank": 1,
               "text": "Pod monitoring/node-agent-6vq4r was created and assigned to cp-3.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-6vq4r","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-6vq4r","count":1,"change":"created","node":"cp-3","owner":"node-agent"}
             },
             {
               "subject": "pod/monitoring/node-agent-b6zcb",
               "rank": 1,
               "text": "Pod monitoring/node-agent-b6zcb was created and assigned to cp-1.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-b6zcb","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-b6zcb","count":1,"change":"created","node":"cp-1","owner":"node-agent"}
             },
             {
               "subject": "pod/monitoring/node-agent-crxpg",
               "rank": 1,
               "text": "Pod monitoring/node-agent-crxpg was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-crxpg","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-crxpg","count":1,"change":"created","node":"worker-2","owner":"node-agent"}
             },
             {
               "subject": "pod/monitoring/node-agent-n7w8n",
               "rank": 1,
               "text": "Pod monitoring/node-agent-n7w8n was created and assigned to cp-2.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-n7w8n","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-n7w8n","count":1,"change":"created","node":"cp-2","owner":"node-agent"}
             },
             {
               "subject": "pod/monitoring/node-agent-z9vcs",
               "rank": 1,
               "text": "Pod monitoring/node-agent-z9vcs was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-z9vcs","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-z9vcs","count":1,"change":"created","node":"worker-1","owner":"node-agent"}
             }
           ]
         },
         {
           "atUs": 35000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"node-agent","level":"running"}]},
-          "events": [{"subject":"ready/DaemonSet/monitoring/node-agent","rank":0,"text":"DaemonSet monitoring/node-agent has 3 of 5 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/DaemonSet/monitoring/node-agent",
+              "rank": 0,
+              "text": "DaemonSet monitoring/node-agent has 3 of 5 pods ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"monitoring","name":"node-agent","ready":3,"desired":5}
+            }
+          ]
         },
         {
           "atUs": 36000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"node-agent","level":"running"}]},
-          "events": [{"subject":"ready/DaemonSet/monitoring/node-agent","rank":1,"text":"DaemonSet monitoring/node-agent has 5 of 5 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/DaemonSet/monitoring/node-agent",
+              "rank": 1,
+              "text": "DaemonSet monitoring/node-agent has 5 of 5 pods ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"monitoring","name":"node-agent","ready":5,"desired":5}
+            }
+          ]
         },
         {
           "atUs": 52000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"node-agent","level":"running"}]},
-          "events": [{"subject":"condition/cp-2","rank":2,"text":"Node cp-2 reports MemoryPressure."}]
+          "events": [{"subject":"condition/cp-2","rank":2,"text":"Node cp-2 reports MemoryPressure.","fact":{"kind":"condition","host":"cp-2","condition":"MemoryPressure"}}]
         }
       ],
       "inputs": [
@@ -2005,7 +2026,7 @@ crash:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2692,25 +2713,46 @@ crash:
         {
           "atUs": 76000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-2","subject":"cp-2/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-2"]},"subject":"cp-2/kube-apiserver"},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"node-agent","level":"running"}]
           },
-          "events": [{"subject":"kube-apiserver on cp-2","rank":2,"text":"kube-apiserver on cp-2 exited and is waiting to be restarted."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 2,
+              "text": "kube-apiserver on cp-2 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 77000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-2","subject":"cp-2/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-2"]},"subject":"cp-2/kube-apiserver"},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"node-agent","level":"running"}]
           },
-          "events": [{"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is starting."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"starting"}
+            }
+          ]
         },
         {
           "atUs": 78000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"node-agent","level":"running"}]},
-          "events": [{"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"running"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3067,7 +3109,7 @@ audit:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4101,7 +4143,7 @@ levels:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -5134,7 +5176,7 @@ contain:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -6039,28 +6081,52 @@ contain:
         {
           "atUs": 112000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-3","subject":"cp-3/kube-apiserver"},
-            "app": {"name":"web","isServed":true,"level":"up"},
-            "otherApps": [{"name":"node-agent","level":"running"}]
-          },
-          "events": [{"subject":"kube-apiserver on cp-3","rank":2,"text":"kube-apiserver on cp-3 exited and is waiting to be restarted."}]
-        },
-        {
-          "atUs": 113000000,
-          "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-1","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-3"]},"subject":"cp-3/kube-apiserver"},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"node-agent","level":"running"}]
           },
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":2,"text":"kube-apiserver on cp-1 exited and is waiting to be restarted."},
-            {"subject":"kube-apiserver on cp-3","rank":0,"text":"kube-apiserver on cp-3 is running."}
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 2,
+              "text": "kube-apiserver on cp-3 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"exited"}
+            }
+          ]
+        },
+        {
+          "atUs": 113000000,
+          "health": {
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-1"]},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"},
+            "otherApps": [{"name":"node-agent","level":"running"}]
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 2,
+              "text": "kube-apiserver on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"exited"}
+            },
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 0,
+              "text": "kube-apiserver on cp-3 is running.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"running"}
+            }
           ]
         },
         {
           "atUs": 114000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"node-agent","level":"running"}]},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -6476,7 +6542,7 @@ fix:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -7415,9 +7481,14 @@ fix:
               "subject": "pod/monitoring/node-agent-6vq4r",
               "rank": 2,
               "text": "5 pods in monitoring were deleted.",
-              "pod": {"change":"deleted","count":5,"namespace":"monitoring","name":"node-agent-6vq4r","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-6vq4r","count":5,"change":"deleted","owner":"node-agent"}
             },
-            {"subject":"ready/DaemonSet/monitoring/node-agent","rank":0,"text":"DaemonSet monitoring/node-agent has 0 of 5 pods ready."}
+            {
+              "subject": "ready/DaemonSet/monitoring/node-agent",
+              "rank": 0,
+              "text": "DaemonSet monitoring/node-agent has 0 of 5 pods ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"monitoring","name":"node-agent","ready":0,"desired":5}
+            }
           ]
         },
         {
@@ -7428,33 +7499,38 @@ fix:
               "subject": "pod/monitoring/node-agent-bztkp",
               "rank": 1,
               "text": "Pod monitoring/node-agent-bztkp was created and assigned to cp-1.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-bztkp","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-bztkp","count":1,"change":"created","node":"cp-1","owner":"node-agent"}
             },
             {
               "subject": "pod/monitoring/node-agent-gg2tw",
               "rank": 1,
               "text": "Pod monitoring/node-agent-gg2tw was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-gg2tw","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-gg2tw","count":1,"change":"created","node":"worker-1","owner":"node-agent"}
             },
             {
               "subject": "pod/monitoring/node-agent-rk2xk",
               "rank": 1,
               "text": "Pod monitoring/node-agent-rk2xk was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-rk2xk","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-rk2xk","count":1,"change":"created","node":"worker-2","owner":"node-agent"}
             },
             {
               "subject": "pod/monitoring/node-agent-spglk",
               "rank": 1,
               "text": "Pod monitoring/node-agent-spglk was created and assigned to cp-3.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-spglk","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-spglk","count":1,"change":"created","node":"cp-3","owner":"node-agent"}
             },
             {
               "subject": "pod/monitoring/node-agent-w5qbs",
               "rank": 1,
               "text": "Pod monitoring/node-agent-w5qbs was created and assigned to cp-2.",
-              "pod": {"change":"created","count":1,"namespace":"monitoring","name":"node-agent-w5qbs","owner":"node-agent"}
+              "fact": {"kind":"pod","namespace":"monitoring","name":"node-agent-w5qbs","count":1,"change":"created","node":"cp-2","owner":"node-agent"}
             },
-            {"subject":"ready/DaemonSet/monitoring/node-agent","rank":1,"text":"DaemonSet monitoring/node-agent has 5 of 5 pods ready."}
+            {
+              "subject": "ready/DaemonSet/monitoring/node-agent",
+              "rank": 1,
+              "text": "DaemonSet monitoring/node-agent has 5 of 5 pods ready.",
+              "fact": {"kind":"ready","type":"DaemonSet","namespace":"monitoring","name":"node-agent","ready":5,"desired":5}
+            }
           ]
         }
       ],
@@ -7897,7 +7973,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

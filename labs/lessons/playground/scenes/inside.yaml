@@ -243,6 +243,7 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":0,"isCommitted":false}
         },
         {
@@ -262,6 +263,7 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":0,"isCommitted":false},
           "message": {"to":"cp-1","label":"your write"}
         },
@@ -290,6 +292,7 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":0,"isCommitted":false},
           "message": {"from":"cp-1","to":"cp-2","label":"forward"}
         },
@@ -326,6 +329,7 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":0,"isCommitted":false},
           "message": {"from":"cp-2","to":"cp-1","label":"append"}
         },
@@ -362,6 +366,7 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":1,"isCommitted":false}
         },
         {
@@ -397,6 +402,7 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":2,"isCommitted":false}
         },
         {
@@ -432,6 +438,7 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":2,"isCommitted":true},
           "message": {"from":"cp-1","to":"cp-2","label":"on disk"}
         },
@@ -468,6 +475,7 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":2,"isCommitted":true},
           "message": {"from":"cp-2","to":"cp-1","label":"commit"}
         },
@@ -504,19 +512,20 @@ etcd:
           ],
           "voters": 3,
           "available": 2,
+          "needed": 2,
           "copies": {"count":2,"isCommitted":true}
         }
       ]
     },
     "frames": [
       {"atUs":147150000,"text":"The members, just before your action.","at":0},
-      {"atUs":147153961,"text":"Your write reaches `cp-1`, a follower, which forwards it to its leader, `cp-2`.","at":1},
-      {"atUs":147154192,"text":"The leader appends it as entry 872, sends it to the followers it can reach and starts writing it to disk.","at":2},
-      {"atUs":147154450,"text":"`cp-1` receives entry 872 from `cp-2`, and starts writing to disk.","at":3},
-      {"atUs":147156192,"text":"The leader has entry 872 on disk: 1 of 3 confirmed, which isn’t a majority yet.","at":4},
-      {"atUs":147156450,"text":"`cp-1` has entry 872 on disk, so it can now confirm it to the leader.","at":5},
-      {"atUs":147156698,"text":"`cp-1` confirms entry 872: 2 of 3 is a majority, so the entry is committed.","at":6},
-      {"atUs":147156919,"text":"`cp-1` learns that entry 872 is committed, and applies it.","at":7},
+      {"atUs":147153961,"event":"proposal","text":"Your write reaches `cp-1`, a follower, which forwards it to its leader, `cp-2`.","at":1},
+      {"atUs":147154192,"event":"append","text":"The leader appends it as entry 872, sends it to the followers it can reach and starts writing it to disk.","at":2},
+      {"atUs":147154450,"event":"receive","text":"`cp-1` receives entry 872 from `cp-2`, and starts writing to disk.","at":3},
+      {"atUs":147156192,"event":"confirm","text":"The leader has entry 872 on disk: 1 of 3 confirmed, which isn’t a majority yet.","at":4},
+      {"atUs":147156450,"event":"store","text":"`cp-1` has entry 872 on disk, so it can now confirm it to the leader.","at":5},
+      {"atUs":147156698,"event":"commit","text":"`cp-1` confirms entry 872: 2 of 3 is a majority, so the entry is committed.","at":6},
+      {"atUs":147156919,"event":"apply","text":"`cp-1` learns that entry 872 is committed, and applies it.","at":7},
       {"text":"Your write is entry 872, committed once 2 of 3 members had it on disk, without waiting for `cp-3`.","at":8}
     ]
   }

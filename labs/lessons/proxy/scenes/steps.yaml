@@ -100,7 +100,7 @@ service:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -423,7 +423,14 @@ service:
         {
           "atUs": 27284555,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 28000000,
@@ -433,30 +440,51 @@ service:
               "subject": "pod/default/shop-679786b6f9-7xb6t",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-679786b6f9-7xb6t","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-7xb6t","count":2,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
             {
               "subject": "pod/default/shop-679786b6f9-btfx9",
               "rank": 1,
               "text": "Pod shop-679786b6f9-btfx9 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-btfx9","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-btfx9","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         },
         {
           "atUs": 29000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3}
+            }
+          ]
         },
         {
           "atUs": 32290302,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"service/default/shop","rank":4,"text":"Service shop was created with ClusterIP 10.97.180.173."}]
+          "events": [
+            {
+              "subject": "service/default/shop",
+              "rank": 4,
+              "text": "Service shop was created with ClusterIP 10.97.180.173.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"created","clusterIP":"10.97.180.173"}
+            }
+          ]
         },
         {
           "atUs": 33000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"service/default/shop","rank":1,"text":"Service shop has 3 ready endpoints."}]
+          "events": [
+            {
+              "subject": "service/default/shop",
+              "rank": 1,
+              "text": "Service shop has 3 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":3}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -575,7 +603,7 @@ rules:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1045,7 +1073,7 @@ frozen:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1361,7 +1389,14 @@ frozen:
         {
           "atUs": 40311373,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-proxy on worker-1","rank":4,"text":"kube-proxy on worker-1 is frozen: the process exists but doesn’t respond."}]
+          "events": [
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 4,
+              "text": "kube-proxy on worker-1 is frozen: the process exists but doesn’t respond.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"frozen"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1513,7 +1548,7 @@ stale:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1803,7 +1838,7 @@ stale:
       ],
       "programs": []
     },
-    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","reason":"the Service’s rules still point to a pod that’s gone"}},
+    "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","obstacle":{"kind":"stale-rule"}}},
     "outputs": [
       [
         "kubectl delete pods -l app=shop",
@@ -1848,37 +1883,62 @@ stale:
         {"atUs":43319999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 43381108,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","reason":"none of its containers is running"}},
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"down","obstacle":{"kind":"no-container"}}},
           "events": [
             {
               "subject": "pod/default/shop-679786b6f9-7xb6t",
               "rank": 2,
               "text": "3 pods were deleted.",
-              "pod": {"change":"deleted","count":3,"namespace":"default","name":"shop-679786b6f9-7xb6t","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-7xb6t","count":3,"change":"deleted","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
-            {"subject":"rules/worker-1/default/shop","rank":2,"text":"The rules for Service shop on worker-1 are stale: kube-proxy is frozen."},
-            {"subject":"service/default/shop","rank":2,"text":"Service shop has no ready endpoints."},
+            {
+              "subject": "rules/worker-1/default/shop",
+              "rank": 2,
+              "text": "The rules for Service shop on worker-1 are stale: kube-proxy is frozen.",
+              "fact": {"kind":"rules","host":"worker-1","namespace":"default","name":"shop","drift":{"rules":"stale","proxy":"frozen"}}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 2,
+              "text": "Service shop has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":0}
+            },
             {
               "subject": "pod/default/shop-679786b6f9-bbsxn",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-679786b6f9-bbsxn","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-bbsxn","count":2,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
             {
               "subject": "pod/default/shop-679786b6f9-gm8wh",
               "rank": 1,
               "text": "Pod shop-679786b6f9-gm8wh was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-gm8wh","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-gm8wh","count":1,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 0 of 3 pods ready."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 0 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":0,"desired":3}
+            }
           ]
         },
         {
           "atUs": 45000000,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","reason":"the Service’s rules still point to a pod that’s gone"}},
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","obstacle":{"kind":"stale-rule"}}},
           "events": [
-            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready."},
-            {"subject":"service/default/shop","rank":1,"text":"Service shop has 3 ready endpoints."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 1,
+              "text": "Service shop has 3 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":3}
+            }
           ]
         }
       ],
@@ -2000,7 +2060,7 @@ awake:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2341,15 +2401,18 @@ awake:
         }
       },
       "entries": [
-        {
-          "atUs": 58389999,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","reason":"the Service’s rules still point to a pod that’s gone"}},
-          "events": []
-        },
+        {"atUs":58389999,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","obstacle":{"kind":"stale-rule"}}},"events":[]},
         {
           "atUs": 58391429,
-          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","reason":"the Service’s rules still point to a pod that’s gone"}},
-          "events": [{"subject":"kube-proxy on worker-1","rank":4,"text":"kube-proxy on worker-1 resumed."}]
+          "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"partial","obstacle":{"kind":"stale-rule"}}},
+          "events": [
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 4,
+              "text": "kube-proxy on worker-1 resumed.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"resumed"}
+            }
+          ]
         },
         {"atUs":60000000,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]}
       ],
@@ -2461,7 +2524,7 @@ node-port:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2811,12 +2874,26 @@ node-port:
         {
           "atUs": 66405718,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"service/default/public","rank":4,"text":"Service public was created with ClusterIP 10.100.250.17."}]
+          "events": [
+            {
+              "subject": "service/default/public",
+              "rank": 4,
+              "text": "Service public was created with ClusterIP 10.100.250.17.",
+              "fact": {"kind":"service","namespace":"default","name":"public","change":"created","clusterIP":"10.100.250.17"}
+            }
+          ]
         },
         {
           "atUs": 67000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"service/default/public","rank":1,"text":"Service public has 3 ready endpoints."}]
+          "events": [
+            {
+              "subject": "service/default/public",
+              "rank": 1,
+              "text": "Service public has 3 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"public","change":"endpoints","ready":3}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2937,7 +3014,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -80,5 +80,6 @@ start:
       }
     ],
     "links": [],
+    "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
     "health": {"api":{"level":"up"}}
   }

@@ -80,6 +80,7 @@ leader:
       }
     ],
     "links": [],
+    "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
     "health": {"api":{"level":"up"}},
     "outputs": [
       [
@@ -182,6 +183,7 @@ write:
       }
     ],
     "links": [],
+    "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
     "health": {"api":{"level":"up"}},
     "outputs": [["etcdctl put course started","\rOK\r",""]],
     "keyMoment": {
@@ -227,6 +229,7 @@ write:
               ],
               "voters": 3,
               "available": 3,
+              "needed": 2,
               "copies": {"count":3,"isCommitted":true}
             }
           ]
@@ -293,13 +296,18 @@ one-down:
       }
     ],
     "links": [],
+    "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
     "health": {"api":{"level":"up"}},
     "outputs": [["ssh etcd-2 systemctl stop etcd","\r"],["etcdctl put course one-down","\rOK\r",""]],
     "keyMoment": {
       "scene": {"atUs":8740000},
       "entries": [
         {"atUs":8719999,"health":{"api":{"level":"up"}},"events":[]},
-        {"atUs":8731390,"health":{"api":{"level":"up"}},"events":[{"subject":"etcd on etcd-2","rank":4,"text":"etcd on etcd-2 stopped."}]}
+        {
+          "atUs": 8731390,
+          "health": {"api":{"level":"up"}},
+          "events": [{"subject":"etcd on etcd-2","rank":4,"text":"etcd on etcd-2 stopped.","fact":{"kind":"component","host":"etcd-2","name":"etcd","change":"stopped"}}]
+        }
       ],
       "inputs": [
         {"atUs":8720000,"input":{"type":"type","terminal":"workstation","text":"ssh etcd-2 systemctl stop etcd\r"},"isAtPrompt":true},
@@ -340,7 +348,8 @@ two-down:
       {"name":"etcd-3","address":"10.0.0.13","role":"etcd","isOn":true,"units":[{"name":"etcd","state":"inactive","stoppedUs":11751120,"isFrozen":false}],"pods":[]}
     ],
     "links": [],
-    "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-1/etcd"}},
+    "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
+    "health": {"api":{"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-1/etcd"}},
     "outputs": [
       ["ssh etcd-3 systemctl stop etcd","\r"],
       [
@@ -356,10 +365,16 @@ two-down:
         {"atUs":11739999,"health":{"api":{"level":"up"}},"events":[]},
         {
           "atUs": 11751371,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-1/etcd"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-1/etcd"}},
           "events": [
-            {"subject":"etcd on etcd-3","rank":4,"text":"etcd on etcd-3 stopped."},
-            {"subject":"quorum","rank":3,"text":"etcd lost quorum: 1 of 3 members available, so writes fail.","label":"quorum lost"}
+            {"subject":"etcd on etcd-3","rank":4,"text":"etcd on etcd-3 stopped.","fact":{"kind":"component","host":"etcd-3","name":"etcd","change":"stopped"}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd lost quorum: 1 of 3 members available, so writes fail.",
+              "label": "quorum lost",
+              "fact": {"kind":"quorum","change":"lost","available":1,"members":3}
+            }
           ]
         }
       ],
@@ -402,7 +417,8 @@ stale-read:
       {"name":"etcd-3","address":"10.0.0.13","role":"etcd","isOn":true,"units":[{"name":"etcd","state":"inactive","stoppedUs":11751120,"isFrozen":false}],"pods":[]}
     ],
     "links": [],
-    "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-1/etcd"}},
+    "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
+    "health": {"api":{"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-1/etcd"}},
     "outputs": [
       [
         "etcdctl get course",
@@ -414,7 +430,7 @@ stale-read:
     ],
     "keyMoment": {
       "scene": {"atUs":24770000},
-      "entries": [{"atUs":19759999,"health":{"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-1/etcd"}},"events":[]}],
+      "entries": [{"atUs":19759999,"health":{"api":{"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-1/etcd"}},"events":[]}],
       "inputs": [
         {"atUs":19760000,"input":{"type":"type","terminal":"workstation","text":"etcdctl get course\r"},"isAtPrompt":true},
         {"atUs":24760000,"input":{"type":"type","terminal":"workstation","text":"etcdctl get course --consistency=s\r"},"isAtPrompt":true}
@@ -479,24 +495,39 @@ back:
       {"name":"etcd-3","address":"10.0.0.13","role":"etcd","isOn":true,"units":[{"name":"etcd","state":"inactive","stoppedUs":11751120,"isFrozen":false}],"pods":[]}
     ],
     "links": [],
+    "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
     "health": {"api":{"level":"up"}},
     "outputs": [["ssh etcd-2 systemctl start etcd","\r"],["etcdctl get course","\rcourse\r","two-down\r",""],["etcdctl put course back","\rOK\r",""]],
     "keyMoment": {
       "scene": {"atUs":28650000},
       "entries": [
-        {"atUs":27769999,"health":{"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"etcd-1/etcd"}},"events":[]},
+        {"atUs":27769999,"health":{"api":{"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"etcd-1/etcd"}},"events":[]},
         {
           "atUs": 28000000,
-          "health": {"api":{"level":"down","reason":"etcd is electing a leader","subject":"etcd-1/etcd"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"election"},"subject":"etcd-1/etcd"}},
           "events": [
-            {"subject":"etcd on etcd-2","rank":4,"text":"etcd on etcd-2 is running."},
-            {"subject":"quorum","rank":3,"text":"etcd has quorum: 2 of 3 members available.","label":"quorum back"}
+            {"subject":"etcd on etcd-2","rank":4,"text":"etcd on etcd-2 is running.","fact":{"kind":"component","host":"etcd-2","name":"etcd","change":"running"}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd has quorum: 2 of 3 members available.",
+              "label": "quorum back",
+              "fact": {"kind":"quorum","change":"regained","available":2,"members":3}
+            }
           ]
         },
         {
           "atUs": 28639651,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"leader/etcd","rank":2,"text":"etcd-1 was elected etcd leader for term 3.","label":"new etcd leader"}]
+          "events": [
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "etcd-1 was elected etcd leader for term 3.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"etcd-1","name":"etcd","hasPeers":true,"term":3}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -592,7 +623,8 @@ cut:
       {"from":"etcd-2","to":"etcd-1","state":"cut"},
       {"from":"etcd-3","to":"etcd-1","state":"cut"}
     ],
-    "health": {"api":{"level":"partial","reason":"the etcd member on etcd-1 can’t reach the leader","subject":"etcd-1/etcd"}},
+    "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
+    "health": {"api":{"level":"partial","obstacle":{"kind":"cut-from-leader","host":"etcd-1"},"subject":"etcd-1/etcd"}},
     "outputs": [
       ["ssh etcd-3 systemctl start etcd","\r"],
       [
@@ -610,17 +642,35 @@ cut:
         {"atUs":31649999,"health":{"api":{"level":"up"}},"events":[]},
         {
           "atUs": 31735616,
-          "health": {"api":{"level":"down","reason":"etcd is electing a leader","subject":"etcd-1/etcd","isElecting":true}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"election"},"subject":"etcd-1/etcd","isElecting":true}},
           "events": [
-            {"subject":"etcd on etcd-3","rank":4,"text":"etcd on etcd-3 is running."},
-            {"subject":"link/etcd-1/etcd-2","rank":4,"text":"The network between etcd-1 and etcd-2 is partitioned."},
-            {"subject":"link/etcd-1/etcd-3","rank":4,"text":"The network between etcd-1 and etcd-3 is partitioned."}
+            {"subject":"etcd on etcd-3","rank":4,"text":"etcd on etcd-3 is running.","fact":{"kind":"component","host":"etcd-3","name":"etcd","change":"running"}},
+            {
+              "subject": "link/etcd-1/etcd-2",
+              "rank": 4,
+              "text": "The network between etcd-1 and etcd-2 is partitioned.",
+              "fact": {"kind":"link","hosts":["etcd-1","etcd-2"],"faults":["cut"]}
+            },
+            {
+              "subject": "link/etcd-1/etcd-3",
+              "rank": 4,
+              "text": "The network between etcd-1 and etcd-3 is partitioned.",
+              "fact": {"kind":"link","hosts":["etcd-1","etcd-3"],"faults":["cut"]}
+            }
           ]
         },
         {
           "atUs": 32000000,
-          "health": {"api":{"level":"partial","reason":"the etcd member on etcd-1 can’t reach the leader","subject":"etcd-1/etcd"}},
-          "events": [{"subject":"leader/etcd","rank":2,"text":"etcd-3 was elected etcd leader for term 4.","label":"new etcd leader"}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"cut-from-leader","host":"etcd-1"},"subject":"etcd-1/etcd"}},
+          "events": [
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "etcd-3 was elected etcd leader for term 4.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"etcd-3","name":"etcd","hasPeers":true,"term":4}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -693,6 +743,7 @@ your-turn:
       }
     ],
     "links": [],
+    "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
     "health": {"api":{"level":"up"}},
     "outputs": [
       ["sleep 10","\r"],

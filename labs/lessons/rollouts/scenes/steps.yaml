@@ -100,7 +100,7 @@ update:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -404,7 +404,14 @@ update:
         {
           "atUs": 47314517,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 48000000,
@@ -414,50 +421,74 @@ update:
               "subject": "pod/default/shop-779bb8577f-4b5cf",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-779bb8577f-4b5cf","owner":"shop","replicaSet":"shop-779bb8577f"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-779bb8577f-4b5cf","count":2,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-779bb8577f"}
             },
             {
               "subject": "pod/default/shop-779bb8577f-5bt47",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-779bb8577f-5bt47","owner":"shop","replicaSet":"shop-779bb8577f"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-779bb8577f-5bt47","count":2,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-779bb8577f"}
             }
           ]
         },
         {
           "atUs": 49000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 2 of 4 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 2 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":2,"desired":4}
+            }
+          ]
         },
         {
           "atUs": 52000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 4 of 4 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 4 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":4,"desired":4}
+            }
+          ]
         },
         {
           "atUs": 53000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop is rolling out ReplicaSet shop-5c6f69dfdd."},
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop is rolling out ReplicaSet shop-5c6f69dfdd.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"rolling-out","replicaSet":"shop-5c6f69dfdd"}
+            },
             {
               "subject": "pod/default/shop-779bb8577f-5bt47",
               "rank": 2,
               "text": "Pod shop-779bb8577f-5bt47 was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-779bb8577f-5bt47","owner":"shop","replicaSet":"shop-779bb8577f"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-779bb8577f-5bt47","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-779bb8577f"}
             },
             {
               "subject": "pod/default/shop-5c6f69dfdd-qf2d5",
               "rank": 1,
               "text": "Pod shop-5c6f69dfdd-qf2d5 was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-5c6f69dfdd-qf2d5","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-qf2d5","count":1,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             },
             {
               "subject": "pod/default/shop-5c6f69dfdd-r8kwq",
               "rank": 1,
               "text": "Pod shop-5c6f69dfdd-r8kwq was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-5c6f69dfdd-r8kwq","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-r8kwq","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 3 of 4 pods ready."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 3 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":4}
+            }
           ]
         },
         {
@@ -468,13 +499,13 @@ update:
               "subject": "pod/default/shop-779bb8577f-4b5cf",
               "rank": 2,
               "text": "Pod shop-779bb8577f-4b5cf was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-779bb8577f-4b5cf","owner":"shop","replicaSet":"shop-779bb8577f"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-779bb8577f-4b5cf","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-779bb8577f"}
             },
             {
               "subject": "pod/default/shop-5c6f69dfdd-qp85x",
               "rank": 1,
               "text": "Pod shop-5c6f69dfdd-qp85x was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-5c6f69dfdd-qp85x","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-qp85x","count":1,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             }
           ]
         },
@@ -486,15 +517,20 @@ update:
               "subject": "pod/default/shop-779bb8577f-bmw9n",
               "rank": 2,
               "text": "2 pods were deleted.",
-              "pod": {"change":"deleted","count":2,"namespace":"default","name":"shop-779bb8577f-bmw9n","owner":"shop","replicaSet":"shop-779bb8577f"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-779bb8577f-bmw9n","count":2,"change":"deleted","owner":"shop","replicaSet":"shop-779bb8577f"}
             },
             {
               "subject": "pod/default/shop-5c6f69dfdd-zprsn",
               "rank": 1,
               "text": "Pod shop-5c6f69dfdd-zprsn was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-5c6f69dfdd-zprsn","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-zprsn","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 4 of 4 pods ready."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 4 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":4,"desired":4}
+            }
           ]
         }
       ],
@@ -609,7 +645,7 @@ stuck:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -947,32 +983,58 @@ stuck:
           "atUs": 71000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop is rolling out ReplicaSet shop-c6c4f84d6."},
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop is rolling out ReplicaSet shop-c6c4f84d6.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"rolling-out","replicaSet":"shop-c6c4f84d6"}
+            },
             {
               "subject": "pod/default/shop-5c6f69dfdd-qp85x",
               "rank": 2,
               "text": "Pod shop-5c6f69dfdd-qp85x was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-5c6f69dfdd-qp85x","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-qp85x","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             },
             {
               "subject": "pod/default/shop-c6c4f84d6-hcmtv",
               "rank": 1,
               "text": "Pod shop-c6c4f84d6-hcmtv was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-c6c4f84d6-hcmtv","owner":"shop","replicaSet":"shop-c6c4f84d6"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-c6c4f84d6-hcmtv","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-c6c4f84d6"}
             },
             {
               "subject": "pod/default/shop-c6c4f84d6-z85tl",
               "rank": 1,
               "text": "Pod shop-c6c4f84d6-z85tl was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-c6c4f84d6-z85tl","owner":"shop","replicaSet":"shop-c6c4f84d6"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-c6c4f84d6-z85tl","count":1,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-c6c4f84d6"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 3 of 4 pods ready."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 3 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":4}
+            }
           ]
         },
         {
           "atUs": 72000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"pod/default/shop-c6c4f84d6-hcmtv","rank":1,"text":"2 pods can’t pull their image: ErrImagePull."}]
+          "events": [
+            {
+              "subject": "pod/default/shop-c6c4f84d6-hcmtv",
+              "rank": 1,
+              "text": "2 pods can’t pull their image: ErrImagePull.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-c6c4f84d6-hcmtv",
+                "count": 2,
+                "change": "pull-failed",
+                "status": "ErrImagePull",
+                "owner": "shop",
+                "replicaSet": "shop-c6c4f84d6"
+              }
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1084,7 +1146,7 @@ undo:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1383,20 +1445,30 @@ undo:
           "atUs": 94000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop is rolling back to ReplicaSet shop-5c6f69dfdd."},
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop is rolling back to ReplicaSet shop-5c6f69dfdd.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"rolling-back","replicaSet":"shop-5c6f69dfdd"}
+            },
             {
               "subject": "pod/default/shop-c6c4f84d6-hcmtv",
               "rank": 2,
               "text": "2 pods were deleted.",
-              "pod": {"change":"deleted","count":2,"namespace":"default","name":"shop-c6c4f84d6-hcmtv","owner":"shop","replicaSet":"shop-c6c4f84d6"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-c6c4f84d6-hcmtv","count":2,"change":"deleted","owner":"shop","replicaSet":"shop-c6c4f84d6"}
             },
             {
               "subject": "pod/default/shop-5c6f69dfdd-4rtlr",
               "rank": 1,
               "text": "Pod shop-5c6f69dfdd-4rtlr was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-5c6f69dfdd-4rtlr","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-4rtlr","count":1,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 4 of 4 pods ready."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 4 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":4,"desired":4}
+            }
           ]
         }
       ],
@@ -1509,7 +1581,7 @@ budget:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1865,8 +1937,8 @@ budget:
           "atUs": 114000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned."},
-            {"subject":"pod/default/web-1","rank":2,"text":"Pod web-1 was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"web-1"}}
+            {"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned.","fact":{"kind":"cordon","host":"worker-1","isCordoned":true}},
+            {"subject":"pod/default/web-1","rank":2,"text":"Pod web-1 was deleted.","fact":{"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"deleted"}}
           ]
         }
       ],
@@ -1981,7 +2053,7 @@ drain:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2367,13 +2439,13 @@ drain:
               "subject": "pod/default/shop-5c6f69dfdd-4rtlr",
               "rank": 2,
               "text": "Pod shop-5c6f69dfdd-4rtlr was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-5c6f69dfdd-4rtlr","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-4rtlr","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             },
             {
               "subject": "pod/default/shop-5c6f69dfdd-d845m",
               "rank": 1,
               "text": "Pod shop-5c6f69dfdd-d845m was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-5c6f69dfdd-d845m","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-d845m","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             }
           ]
         },
@@ -2385,13 +2457,13 @@ drain:
               "subject": "pod/default/shop-5c6f69dfdd-qf2d5",
               "rank": 2,
               "text": "Pod shop-5c6f69dfdd-qf2d5 was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-5c6f69dfdd-qf2d5","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-qf2d5","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             },
             {
               "subject": "pod/default/shop-5c6f69dfdd-dpqrw",
               "rank": 1,
               "text": "Pod shop-5c6f69dfdd-dpqrw was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-5c6f69dfdd-dpqrw","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-5c6f69dfdd-dpqrw","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-5c6f69dfdd"}
             }
           ]
         }
@@ -2503,7 +2575,7 @@ orphan:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2827,7 +2899,14 @@ orphan:
         {
           "atUs": 142454050,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop is gone from the API."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop is gone from the API.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"gone"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2934,7 +3013,7 @@ adopt:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3419,12 +3498,26 @@ adopt:
         {
           "atUs": 145464450,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 146000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 4 of 4 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 4 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":4,"desired":4}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3532,7 +3625,7 @@ held:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3929,7 +4022,7 @@ finalizer:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -96,7 +96,7 @@ containers:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -421,7 +421,7 @@ broken:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"idle"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -630,7 +630,10 @@ broken:
       },
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {
+      "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+      "app": {"name":"web","isServed":true,"level":"up"}
+    },
     "outputs": [
       ["ssh cp-1 sed -i s/--etcd-servers=/--etcd-server=/ /etc/kubernetes/manifests/kube-apiserver.yaml","\r"],
       ["sleep 60","\r"],
@@ -642,38 +645,108 @@ broken:
         {"atUs":29289999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 30000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            }
+          ]
         },
         {
           "atUs": 35000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is stopped."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is shutting down.",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":1,"backendsUp":0,"cause":"shutting down"}
+            }
+          ]
         },
         {
           "atUs": 40000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":2,"text":"kube-controller-manager on cp-1 exited and is waiting to be restarted."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 41000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            }
+          ]
         },
         {
           "atUs": 42000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":2,"text":"kube-scheduler on cp-1 exited and is waiting to be restarted."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 43000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
+          ]
         },
         {
           "atUs": 60000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":2,"text":"kube-apiserver on cp-1 exited and is waiting to be restarted."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 2,
+              "text": "kube-apiserver on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"exited"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -785,7 +858,7 @@ reason:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"idle"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -995,7 +1068,10 @@ reason:
       "actions": [{"request":"","kind":"","namespace":"","name":"","subresource":"log","atUs":102300000}],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {
+      "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+      "app": {"name":"web","isServed":true,"level":"up"}
+    },
     "outputs": [
       ["kubectl logs -n kube-system kube-apiserver-cp-1","\rUnable to connect to the server: EOF\r",""],
       [
@@ -1013,7 +1089,10 @@ reason:
       "entries": [
         {
           "atUs": 102299999,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": []
         }
       ],
@@ -1126,7 +1205,7 @@ mended:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1357,39 +1436,84 @@ mended:
       "entries": [
         {
           "atUs": 115319999,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": []
         },
         {
           "atUs": 116000000,
-          "health": {"api":{"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is starting."}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            }
+          ]
         },
         {
           "atUs": 117000000,
-          "health": {"api":{"level":"down","reason":"the API server hasn’t passed its health checks","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"health-checks"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 118000000,
-          "health": {"api":{"level":"down","reason":"the API server hasn’t passed its health checks","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"health-checks"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"rules/cp-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-1 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/worker-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on worker-1 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/worker-2/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on worker-2 are stale: kube-proxy can’t reach the API server."}
+            {
+              "subject": "rules/cp-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/worker-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on worker-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-1","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/worker-2/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on worker-2 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-2","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            }
           ]
         },
         {
           "atUs": 121000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":1,"backendsUp":1}}]
         },
         {
           "atUs": 135000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"leader/kube-controller-manager","rank":2,"text":"kube-controller-manager on cp-1 acquired the Lease and is now the leader."},
-            {"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader."}
+            {
+              "subject": "leader/kube-controller-manager",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":false}
+            },
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":false}
+            }
           ]
         }
       ],
@@ -1502,7 +1626,7 @@ restarted:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1733,13 +1857,20 @@ restarted:
         {"atUs":158329999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 158331394,
-          "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"partial","reason":"nothing listens on port 80 of worker-1"}},
+          "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"partial","obstacle":{"kind":"no-listener","host":"worker-1","port":80}}},
           "events": []
         },
         {
           "atUs": 160000000,
-          "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"partial","reason":"nothing listens on port 80 of worker-1"}},
-          "events": [{"subject":"pod/default/web-1","rank":0,"text":"Pod web-1 was marked not ready."}]
+          "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"partial","obstacle":{"kind":"no-listener","host":"worker-1","port":80}}},
+          "events": [
+            {
+              "subject": "pod/default/web-1",
+              "rank": 0,
+              "text": "Pod web-1 was marked not ready.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"unready"}
+            }
+          ]
         },
         {
           "atUs": 161000000,
@@ -1749,7 +1880,7 @@ restarted:
               "subject": "pod/default/web-1",
               "rank": 1,
               "text": "Pod web-1 had a container restarted on worker-1.",
-              "pod": {"change":"restarted","count":1,"namespace":"default","name":"web-1"}
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"restarted","node":"worker-1"}
             }
           ]
         }
@@ -1859,7 +1990,7 @@ no-runtime:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2107,17 +2238,39 @@ no-runtime:
         {
           "atUs": 171341335,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"containerd on worker-1","rank":4,"text":"containerd on worker-1 stopped."}]
+          "events": [
+            {
+              "subject": "containerd on worker-1",
+              "rank": 4,
+              "text": "containerd on worker-1 stopped.",
+              "fact": {"kind":"component","host":"worker-1","name":"containerd","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 202000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"node/worker-1","rank":2,"text":"Node worker-1 is NotReady.","label":"worker-1 NotReady"}]
+          "events": [
+            {
+              "subject": "node/worker-1",
+              "rank": 2,
+              "text": "Node worker-1 is NotReady.",
+              "label": "worker-1 NotReady",
+              "fact": {"kind":"node","host":"worker-1","change":"not-ready"}
+            }
+          ]
         },
         {
           "atUs": 206000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/web-1","rank":1,"text":"Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it."}]
+          "events": [
+            {
+              "subject": "pod/default/web-1",
+              "rank": 1,
+              "text": "Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"eviction-due","node":"worker-1","isBare":true,"seconds":300}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2226,7 +2379,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -98,7 +98,7 @@ cycle:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -381,7 +381,7 @@ cycle:
               "subject": "pod/default/first",
               "rank": 1,
               "text": "Pod first was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"first"}
+              "fact": {"kind":"pod","namespace":"default","name":"first","count":1,"change":"created"}
             }
           ]
         },
@@ -389,13 +389,25 @@ cycle:
           "atUs": 28000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/first","rank":1,"text":"Pod first was assigned to worker-2.","pod":{"change":"assigned","count":1,"namespace":"default","name":"first"}}
+            {
+              "subject": "pod/default/first",
+              "rank": 1,
+              "text": "Pod first was assigned to worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"first","count":1,"change":"assigned","node":"worker-2"}
+            }
           ]
         },
         {
           "atUs": 29000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/first","rank":0,"text":"Pod first became ready on worker-2."}]
+          "events": [
+            {
+              "subject": "pod/default/first",
+              "rank": 0,
+              "text": "Pod first became ready on worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"first","count":1,"change":"ready","node":"worker-2"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -535,7 +547,7 @@ nobody-looks:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -788,12 +800,26 @@ nobody-looks:
         {
           "atUs": 35291338,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":4,"text":"The kube-scheduler manifest on cp-1 was removed."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "The kube-scheduler manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-scheduler","isPresent":false}
+            }
+          ]
         },
         {
           "atUs": 36000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 stopped."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 45295924,
@@ -803,7 +829,7 @@ nobody-looks:
               "subject": "pod/default/lonely",
               "rank": 1,
               "text": "Pod lonely was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"lonely"}
+              "fact": {"kind":"pod","namespace":"default","name":"lonely","count":1,"change":"created"}
             }
           ]
         }
@@ -919,7 +945,7 @@ by-hand:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1153,14 +1179,21 @@ by-hand:
               "subject": "pod/default/placed",
               "rank": 1,
               "text": "Pod placed was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"placed"}
+              "fact": {"kind":"pod","namespace":"default","name":"placed","count":1,"change":"created","node":"worker-1"}
             }
           ]
         },
         {
           "atUs": 55000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/placed","rank":0,"text":"Pod placed became ready on worker-1."}]
+          "events": [
+            {
+              "subject": "pod/default/placed",
+              "rank": 0,
+              "text": "Pod placed became ready on worker-1.",
+              "fact": {"kind":"pod","namespace":"default","name":"placed","count":1,"change":"ready","node":"worker-1"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1276,7 +1309,7 @@ picky:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1599,28 +1632,55 @@ picky:
           "atUs": 61311276,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 is starting."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"The kube-scheduler manifest on cp-1 was restored."}
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "The kube-scheduler manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-scheduler","isPresent":true}
+            }
           ]
         },
         {
           "atUs": 62000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader."},
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":false}
+            },
             {
               "subject": "pod/default/lonely",
               "rank": 1,
               "text": "Pod lonely was assigned to worker-2.",
-              "pod": {"change":"assigned","count":1,"namespace":"default","name":"lonely"}
+              "fact": {"kind":"pod","namespace":"default","name":"lonely","count":1,"change":"assigned","node":"worker-2"}
             },
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running."}
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"running"}
+            }
           ]
         },
         {
           "atUs": 64000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"pod/default/lonely","rank":0,"text":"Pod lonely became ready on worker-2."}]
+          "events": [
+            {
+              "subject": "pod/default/lonely",
+              "rank": 0,
+              "text": "Pod lonely became ready on worker-2.",
+              "fact": {"kind":"pod","namespace":"default","name":"lonely","count":1,"change":"ready","node":"worker-2"}
+            }
+          ]
         },
         {
           "atUs": 91315827,
@@ -1630,7 +1690,7 @@ picky:
               "subject": "pod/default/picky",
               "rank": 1,
               "text": "Pod picky was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"picky"}
+              "fact": {"kind":"pod","namespace":"default","name":"picky","count":1,"change":"created"}
             }
           ]
         },
@@ -1641,7 +1701,15 @@ picky:
             {
               "subject": "pod/default/picky",
               "rank": 1,
-              "text": "Pod picky can’t be scheduled: node(s) had untolerated taint(s); node(s) didn't match Pod's node affinity/selector."
+              "text": "Pod picky can’t be scheduled: node(s) had untolerated taint(s); node(s) didn't match Pod's node affinity/selector.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "picky",
+                "count": 1,
+                "change": "unschedulable",
+                "reasons": ["node(s) had untolerated taint(s)","node(s) didn't match Pod's node affinity/selector"]
+              }
             }
           ]
         }
@@ -1785,7 +1853,7 @@ full:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2105,7 +2173,14 @@ full:
         {
           "atUs": 109334585,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/big","rank":4,"text":"Deployment big was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/big",
+              "rank": 4,
+              "text": "Deployment big was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"big","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 110000000,
@@ -2115,45 +2190,62 @@ full:
               "subject": "pod/default/big-5796bb44bd-2mgq5",
               "rank": 1,
               "text": "3 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":3,"namespace":"default","name":"big-5796bb44bd-2mgq5","owner":"big","replicaSet":"big-5796bb44bd"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-5796bb44bd-2mgq5","count":3,"change":"created","node":"worker-1","owner":"big","replicaSet":"big-5796bb44bd"}
             },
             {
               "subject": "pod/default/big-5796bb44bd-62snd",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"big-5796bb44bd-62snd","owner":"big","replicaSet":"big-5796bb44bd"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-5796bb44bd-62snd","count":2,"change":"created","node":"worker-2","owner":"big","replicaSet":"big-5796bb44bd"}
             }
           ]
         },
         {
           "atUs": 111000000,
           "health": {"api":{"level":"up"},"app":{"name":"big","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
-          "events": [{"subject":"ready/Deployment/default/big","rank":1,"text":"Deployment big has 5 of 5 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/big",
+              "rank": 1,
+              "text": "Deployment big has 5 of 5 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"big","ready":5,"desired":5}
+            }
+          ]
         },
         {
           "atUs": 115000000,
           "health": {"api":{"level":"up"},"app":{"name":"big","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
           "events": [
-            {"subject":"Deployment/default/big","rank":4,"text":"Deployment big is rolling out ReplicaSet big-67c997df7b."},
+            {
+              "subject": "Deployment/default/big",
+              "rank": 4,
+              "text": "Deployment big is rolling out ReplicaSet big-67c997df7b.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"big","change":"rolling-out","replicaSet":"big-67c997df7b"}
+            },
             {
               "subject": "pod/default/big-5796bb44bd-2mgq5",
               "rank": 2,
               "text": "Pod big-5796bb44bd-2mgq5 was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"big-5796bb44bd-2mgq5","owner":"big","replicaSet":"big-5796bb44bd"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-5796bb44bd-2mgq5","count":1,"change":"deleted","owner":"big","replicaSet":"big-5796bb44bd"}
             },
             {
               "subject": "pod/default/big-67c997df7b-6j9r5",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"big-67c997df7b-6j9r5","owner":"big","replicaSet":"big-67c997df7b"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-67c997df7b-6j9r5","count":2,"change":"created","node":"worker-1","owner":"big","replicaSet":"big-67c997df7b"}
             },
             {
               "subject": "pod/default/big-67c997df7b-wm6nw",
               "rank": 1,
               "text": "Pod big-67c997df7b-wm6nw was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"big-67c997df7b-wm6nw","owner":"big","replicaSet":"big-67c997df7b"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-67c997df7b-wm6nw","count":1,"change":"created","node":"worker-2","owner":"big","replicaSet":"big-67c997df7b"}
             },
-            {"subject":"ready/Deployment/default/big","rank":0,"text":"Deployment big has 4 of 5 pods ready."}
+            {
+              "subject": "ready/Deployment/default/big",
+              "rank": 0,
+              "text": "Deployment big has 4 of 5 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"big","ready":4,"desired":5}
+            }
           ]
         },
         {
@@ -2164,18 +2256,28 @@ full:
               "subject": "pod/default/big-5796bb44bd-54nlv",
               "rank": 2,
               "text": "3 pods were deleted.",
-              "pod": {"change":"deleted","count":3,"namespace":"default","name":"big-5796bb44bd-54nlv","owner":"big","replicaSet":"big-5796bb44bd"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-5796bb44bd-54nlv","count":3,"change":"deleted","owner":"big","replicaSet":"big-5796bb44bd"}
             },
             {
               "subject": "pod/default/big-67c997df7b-8mr4p",
               "rank": 1,
               "text": "Pod big-67c997df7b-8mr4p was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"big-67c997df7b-8mr4p","owner":"big","replicaSet":"big-67c997df7b"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-67c997df7b-8mr4p","count":1,"change":"created","node":"worker-2","owner":"big","replicaSet":"big-67c997df7b"}
             },
             {
               "subject": "pod/default/big-67c997df7b-9n7xz",
               "rank": 1,
-              "text": "Pod big-67c997df7b-9n7xz can’t be scheduled: node(s) had untolerated taint(s); Insufficient cpu."
+              "text": "Pod big-67c997df7b-9n7xz can’t be scheduled: node(s) had untolerated taint(s); Insufficient cpu.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "big-67c997df7b-9n7xz",
+                "count": 1,
+                "change": "unschedulable",
+                "reasons": ["node(s) had untolerated taint(s)","Insufficient cpu"],
+                "owner": "big",
+                "replicaSet": "big-67c997df7b"
+              }
             }
           ]
         },
@@ -2187,7 +2289,7 @@ full:
               "subject": "pod/default/big-5796bb44bd-nmrdf",
               "rank": 2,
               "text": "Pod big-5796bb44bd-nmrdf was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"big-5796bb44bd-nmrdf","owner":"big","replicaSet":"big-5796bb44bd"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-5796bb44bd-nmrdf","count":1,"change":"deleted","owner":"big","replicaSet":"big-5796bb44bd"}
             }
           ]
         }
@@ -2303,7 +2405,7 @@ fit:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2879,14 +2981,33 @@ fit:
           "atUs": 138000000,
           "health": {"api":{"level":"up"},"app":{"name":"big","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
           "events": [
-            {"subject":"Deployment/default/big","rank":4,"text":"Deployment big is rolling out ReplicaSet big-c759c765d."},
+            {
+              "subject": "Deployment/default/big",
+              "rank": 4,
+              "text": "Deployment big is rolling out ReplicaSet big-c759c765d.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"big","change":"rolling-out","replicaSet":"big-c759c765d"}
+            },
             {
               "subject": "pod/default/big-67c997df7b-9n7xz",
               "rank": 2,
               "text": "Pod big-67c997df7b-9n7xz was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"big-67c997df7b-9n7xz","owner":"big","replicaSet":"big-67c997df7b"}
+              "fact": {"kind":"pod","namespace":"default","name":"big-67c997df7b-9n7xz","count":1,"change":"deleted","owner":"big","replicaSet":"big-67c997df7b"}
             },
-            {"subject":"pod/default/big-c759c765d-954gd","rank":1,"text":"3 pods can’t be scheduled: node(s) had untolerated taint(s); Insufficient cpu."}
+            {
+              "subject": "pod/default/big-c759c765d-954gd",
+              "rank": 1,
+              "text": "3 pods can’t be scheduled: node(s) had untolerated taint(s); Insufficient cpu.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "big-c759c765d-954gd",
+                "count": 3,
+                "change": "unschedulable",
+                "reasons": ["node(s) had untolerated taint(s)","Insufficient cpu"],
+                "owner": "big",
+                "replicaSet": "big-c759c765d"
+              }
+            }
           ]
         }
       ],
@@ -2999,7 +3120,7 @@ stays:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3347,12 +3468,19 @@ stays:
         {
           "atUs": 195442272,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned."}]
+          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned.","fact":{"kind":"cordon","host":"worker-1","isCordoned":true}}]
         },
         {
           "atUs": 195446857,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/small","rank":4,"text":"Deployment small was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/small",
+              "rank": 4,
+              "text": "Deployment small was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"small","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 196000000,
@@ -3362,19 +3490,35 @@ stays:
               "subject": "pod/default/small-5d985b9757-d9w44",
               "rank": 1,
               "text": "4 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":4,"namespace":"default","name":"small-5d985b9757-d9w44","owner":"small","replicaSet":"small-5d985b9757"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "small-5d985b9757-d9w44",
+                "count": 4,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "small",
+                "replicaSet": "small-5d985b9757"
+              }
             }
           ]
         },
         {
           "atUs": 197000000,
           "health": {"api":{"level":"up"},"app":{"name":"small","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
-          "events": [{"subject":"ready/Deployment/default/small","rank":1,"text":"Deployment small has 4 of 4 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/small",
+              "rank": 1,
+              "text": "Deployment small has 4 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"small","ready":4,"desired":4}
+            }
+          ]
         },
         {
           "atUs": 205452444,
           "health": {"api":{"level":"up"},"app":{"name":"small","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
-          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was uncordoned."}]
+          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was uncordoned.","fact":{"kind":"cordon","host":"worker-1","isCordoned":false}}]
         }
       ],
       "inputs": [
@@ -3491,7 +3635,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

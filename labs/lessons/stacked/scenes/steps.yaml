@@ -205,7 +205,7 @@ look:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -809,7 +809,7 @@ member:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"}
       ],
-      "etcd": {"members":3,"available":2,"hasQuorum":true},
+      "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1212,44 +1212,103 @@ member:
         {
           "atUs": 29991443,
           "health": {
-            "api": {"level":"partial","reason":"the etcd member on cp-2 isn’t listening on port 2379","subject":"cp-2/etcd"},
+            "api": {"level":"partial","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-2","port":2379},"subject":"cp-2/etcd"},
             "app": {"name":"web","isServed":true,"level":"up"}
           },
-          "events": [{"subject":"etcd on cp-2","rank":4,"text":"The etcd manifest on cp-2 was removed."}]
+          "events": [{"subject":"etcd on cp-2","rank":4,"text":"The etcd manifest on cp-2 was removed.","fact":{"kind":"manifest","host":"cp-2","name":"etcd","isPresent":false}}]
         },
         {
           "atUs": 38000000,
-          "health": {"api":{"level":"partial","reason":"the etcd member on cp-2 isn’t running","subject":"cp-2/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped."}]
+          "health": {
+            "api": {"level":"partial","obstacle":{"kind":"not-running","server":"etcd","host":"cp-2"},"subject":"cp-2/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [{"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 stopped.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"stopped"}}]
         },
         {
           "atUs": 41000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: its API server can’t reach a working etcd member.","label":"cp-2 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: its API server can’t reach a working etcd member.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":2,"cause":"no etcd"}
+            }
+          ]
         },
         {
           "atUs": 80000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"node/cp-2","rank":2,"text":"Node cp-2 is NotReady.","label":"cp-2 NotReady"},
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is NotReady.","label":"worker-1 NotReady"},
-            {"subject":"pod/default/web-1","rank":0,"text":"Pod web-1 was marked not ready."},
-            {"subject":"ready/Deployment/kube-system/coredns","rank":0,"text":"Deployment kube-system/coredns has 1 of 2 pods ready."},
-            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 1 ready endpoint."}
+            {"subject":"node/cp-2","rank":2,"text":"Node cp-2 is NotReady.","label":"cp-2 NotReady","fact":{"kind":"node","host":"cp-2","change":"not-ready"}},
+            {
+              "subject": "node/worker-1",
+              "rank": 2,
+              "text": "Node worker-1 is NotReady.",
+              "label": "worker-1 NotReady",
+              "fact": {"kind":"node","host":"worker-1","change":"not-ready"}
+            },
+            {
+              "subject": "pod/default/web-1",
+              "rank": 0,
+              "text": "Pod web-1 was marked not ready.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"unready"}
+            },
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 0,
+              "text": "Deployment kube-system/coredns has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":1,"desired":2}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 0,
+              "text": "Service kube-system/kube-dns has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":1}
+            }
           ]
         },
         {
           "atUs": 90000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/web-1","rank":1,"text":"Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it."},
+            {
+              "subject": "pod/default/web-1",
+              "rank": 1,
+              "text": "Pod web-1 on worker-1 will be evicted in about 5 minutes, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-1","count":1,"change":"eviction-due","node":"worker-1","isBare":true,"seconds":300}
+            },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-bwx2p",
               "rank": 1,
-              "text": "Pod kube-system/coredns-5f666556b4-bwx2p on worker-1 will be evicted in about 5 minutes."
+              "text": "Pod kube-system/coredns-5f666556b4-bwx2p on worker-1 will be evicted in about 5 minutes.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-bwx2p",
+                "count": 1,
+                "change": "eviction-due",
+                "node": "worker-1",
+                "isBare": false,
+                "seconds": 300,
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
             },
-            {"subject":"ready/Deployment/kube-system/coredns","rank":1,"text":"Deployment kube-system/coredns has 2 of 2 pods ready."},
-            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 1,
+              "text": "Deployment kube-system/coredns has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 0,
+              "text": "Service kube-system/kube-dns has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":2}
+            }
           ]
         }
       ],
@@ -1467,7 +1526,7 @@ member-back:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1864,31 +1923,31 @@ member-back:
         {
           "atUs": 98001466,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 is starting."},{"subject":"etcd on cp-2","rank":4,"text":"The etcd manifest on cp-2 was restored."}]
+          "events": [
+            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 is starting.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"starting"}},
+            {"subject":"etcd on cp-2","rank":4,"text":"The etcd manifest on cp-2 was restored.","fact":{"kind":"manifest","host":"cp-2","name":"etcd","isPresent":true}}
+          ]
         },
         {
           "atUs": 99000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running."}]
+          "events": [{"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"running"}}]
         },
         {
           "atUs": 101000000,
-          "health": {
-            "api": {"level":"partial","reason":"the API server on cp-2 hasn’t reconnected to etcd","subject":"cp-2/kube-apiserver"},
-            "app": {"name":"web","isServed":true,"level":"up"}
-          },
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"reconnecting","host":"cp-2"},"subject":"cp-2/kube-apiserver"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":3,"backendsUp":3}}]
         },
         {"atUs":103000000,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 107664592,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"node/cp-2","rank":2,"text":"Node cp-2 is Ready.","label":"cp-2 Ready"}]
+          "events": [{"subject":"node/cp-2","rank":2,"text":"Node cp-2 is Ready.","label":"cp-2 Ready","fact":{"kind":"node","host":"cp-2","change":"ready"}}]
         },
         {
           "atUs": 108000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready"}]
+          "events": [{"subject":"node/worker-1","rank":2,"text":"Node worker-1 is Ready.","label":"worker-1 Ready","fact":{"kind":"node","host":"worker-1","change":"ready"}}]
         }
       ],
       "inputs": [
@@ -2109,7 +2168,7 @@ server:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2516,20 +2575,42 @@ server:
         {
           "atUs": 150671408,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was removed."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":false}
+            }
+          ]
         },
         {
           "atUs": 151000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-1","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-1"]},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"web","isServed":true,"level":"up"}
           },
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            }
+          ]
         },
         {
           "atUs": 157000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is stopped.","label":"cp-1 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is shutting down.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":2,"cause":"shutting down"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2735,7 +2816,7 @@ machine:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"}
       ],
-      "etcd": {"members":3,"available":2,"hasQuorum":true},
+      "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3109,32 +3190,61 @@ machine:
         {
           "atUs": 173691408,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was restored."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":true}
+            }
+          ]
         },
         {
           "atUs": 181000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is starting."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            }
+          ]
         },
         {
           "atUs": 183000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 187000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":3,"backendsUp":3}}]
         },
         {
           "atUs": 213691408,
-          "health": {"api":{"level":"partial","reason":"the load balancer still sends requests to cp-3","subject":"cp-3"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-3"]},"subject":"cp-3"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off.","fact":{"kind":"power","hosts":["cp-3"],"isOn":false}}]
         },
         {
           "atUs": 226000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: the host is powered off.","label":"cp-3 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: the host is powered off.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":2,"cause":"off"}
+            }
+          ]
         },
         {
           "atUs": 231000000,
@@ -3144,7 +3254,8 @@ machine:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-2 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-2","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         }
@@ -3264,8 +3375,8 @@ two-machines:
         {"host":"lb","name":"haproxy","status":"running","problem":"no backends"},
         {"host":"cp-1","name":"kube-apiserver","status":"running","problem":"not ready"},
         {"host":"cp-1","name":"etcd","status":"running","problem":"no leader"},
-        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"standby","leaseExpiryUs":259144260},
-        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby","leaseExpiryUs":259410621},
+        {"host":"cp-1","name":"kube-controller-manager","status":"running","role":"standby"},
+        {"host":"cp-1","name":"kube-scheduler","status":"running","role":"standby"},
         {"host":"cp-1","name":"kubelet","status":"running"},
         {"host":"cp-1","name":"containerd","status":"running"},
         {"host":"cp-1","name":"kube-proxy","status":"running"},
@@ -3338,7 +3449,7 @@ two-machines:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"failing"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"idle"}
       ],
-      "etcd": {"members":3,"available":1,"hasQuorum":false},
+      "etcd": {"members":3,"available":1,"needed":2,"hasQuorum":false},
       "nodes": [
         {
           "name": "cp-1",
@@ -3688,7 +3799,10 @@ two-machines:
       "actions": [{"atUs":243696811,"request":"create configmaps/proof","status":201,"kind":"ConfigMap","namespace":"default","name":"proof","subresource":""}],
       "programs": []
     },
-    "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+    "health": {
+      "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+      "app": {"name":"web","isServed":true,"level":"up"}
+    },
     "outputs": [
       ["sleep 30","\r"],
       ["kubectl get nodes","\rUnable to connect to the server: EOF\r",""],
@@ -3705,21 +3819,52 @@ two-machines:
         {"atUs":246699999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 246700000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off."},
-            {"subject":"quorum","rank":3,"text":"etcd lost quorum: 1 of 3 members available, so writes fail.","label":"quorum lost"}
+            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered off.","fact":{"kind":"power","hosts":["cp-2"],"isOn":false}},
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd lost quorum: 1 of 3 members available, so writes fail.",
+              "label": "quorum lost",
+              "fact": {"kind":"quorum","change":"lost","available":1,"members":3}
+            }
           ]
         },
         {
           "atUs": 257000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: the host is powered off.","label":"cp-2 marked down"}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: the host is powered off.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":1,"cause":"off"}
+            }
+          ]
         },
         {
           "atUs": 259000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: etcd has no quorum. No backends are left.","label":"cp-1 marked down"}]
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: etcd has no quorum. No backends are left.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":0,"cause":"no quorum"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3938,7 +4083,7 @@ back:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4396,64 +4541,137 @@ back:
       "entries": [
         {
           "atUs": 289719999,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": []
         },
         {
           "atUs": 289720000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered on."},
-            {"subject":"rules/cp-2/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-2 are missing: kube-proxy is stopped."},
-            {"subject":"rules/cp-2/kube-system/kube-dns","rank":2,"text":"The rules for Service kube-system/kube-dns on cp-2 are missing: kube-proxy is stopped."}
+            {"subject":"power/cp-2","rank":4,"text":"cp-2 powered on.","fact":{"kind":"power","hosts":["cp-2"],"isOn":true}},
+            {
+              "subject": "rules/cp-2/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-2 are missing: kube-proxy is stopped.",
+              "fact": {"kind":"rules","host":"cp-2","namespace":"default","name":"kubernetes","drift":{"rules":"missing","proxy":"stopped"}}
+            },
+            {
+              "subject": "rules/cp-2/kube-system/kube-dns",
+              "rank": 2,
+              "text": "The rules for Service kube-system/kube-dns on cp-2 are missing: kube-proxy is stopped.",
+              "fact": {"kind":"rules","host":"cp-2","namespace":"kube-system","name":"kube-dns","drift":{"rules":"missing","proxy":"stopped"}}
+            }
           ]
         },
         {
           "atUs": 290000000,
-          "health": {"api":{"level":"down","reason":"etcd has 1 of 3 members, and needs 2","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"down","obstacle":{"kind":"no-quorum","members":3,"available":1,"needed":2},"subject":"cp-1/etcd"},
+            "app": {"name":"web","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"kube-apiserver on cp-2","rank":4,"text":"kube-apiserver on cp-2 is starting."},
-            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 is starting."},
-            {"subject":"kube-controller-manager on cp-2","rank":4,"text":"kube-controller-manager on cp-2 is starting."},
-            {"subject":"kube-scheduler on cp-2","rank":4,"text":"kube-scheduler on cp-2 is starting."},
-            {"subject":"kubelet on cp-2","rank":4,"text":"kubelet on cp-2 is running."},
-            {"subject":"kube-proxy on cp-2","rank":4,"text":"kube-proxy on cp-2 is starting."}
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 4,
+              "text": "kube-apiserver on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"starting"}
+            },
+            {"subject":"etcd on cp-2","rank":4,"text":"etcd on cp-2 is starting.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"starting"}},
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 4,
+              "text": "kube-scheduler on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"starting"}
+            },
+            {"subject":"kubelet on cp-2","rank":4,"text":"kubelet on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"kubelet","change":"running"}},
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 4,
+              "text": "kube-proxy on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 291000000,
-          "health": {"api":{"level":"down","reason":"etcd is electing a leader","subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"election"},"subject":"cp-1/etcd"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"quorum","rank":3,"text":"etcd has quorum: 2 of 3 members available.","label":"quorum back"},
-            {"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running."}
+            {
+              "subject": "quorum",
+              "rank": 3,
+              "text": "etcd has quorum: 2 of 3 members available.",
+              "label": "quorum back",
+              "fact": {"kind":"quorum","change":"regained","available":2,"members":3}
+            },
+            {"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"running"}}
           ]
         },
         {
           "atUs": 292000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"leader/etcd","rank":2,"text":"cp-1 was elected etcd leader for term 3.","label":"new etcd leader"},
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is running, but can’t use the API."}
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-1 was elected etcd leader for term 3.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"etcd","hasPeers":true,"term":3}
+            },
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 293000000,
-          "health": {"api":{"level":"down","reason":"the load balancer has no backend in rotation","subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."}]
+          "health": {"api":{"level":"down","obstacle":{"kind":"none-in-rotation"},"subject":"lb/haproxy"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 295000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."},
-            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is running."}
+            {"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":3,"backendsUp":1}},
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"running"}
+            }
           ]
         },
         {
           "atUs": 297000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":3,"backendsUp":2}}]
         },
         {
           "atUs": 309000000,
@@ -4463,14 +4681,23 @@ back:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         },
         {
           "atUs": 310000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader.","label":"new scheduler leader"}]
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":true}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -4671,7 +4898,7 @@ replace:
         {"from":{"host":"cp-3","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"idle"},
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-2","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":2,"hasQuorum":true},
+      "etcd": {"members":3,"available":2,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -5126,18 +5353,26 @@ replace:
         {"atUs":352729999,"health":{"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 352730000,
-          "health": {"api":{"level":"partial","reason":"the load balancer still sends requests to cp-3","subject":"cp-3"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-3"]},"subject":"cp-3"},"app":{"name":"web","isServed":true,"level":"up"}},
+          "events": [{"subject":"power/cp-3","rank":4,"text":"cp-3 powered off.","fact":{"kind":"power","hosts":["cp-3"],"isOn":false}}]
         },
         {
           "atUs": 365000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: the host is powered off.","label":"cp-3 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: the host is powered off.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":2,"cause":"off"}
+            }
+          ]
         },
         {
           "atUs": 372739621,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"node/cp-3","rank":4,"text":"Node cp-3 was deleted from the API."}]
+          "events": [{"subject":"node/cp-3","rank":4,"text":"Node cp-3 was deleted from the API.","fact":{"kind":"node","host":"cp-3","change":"deleted"}}]
         }
       ],
       "inputs": [
@@ -5355,7 +5590,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

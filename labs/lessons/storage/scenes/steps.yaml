@@ -100,7 +100,7 @@ no-volume:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -365,7 +365,7 @@ no-volume:
               "subject": "pod/default/scratch",
               "rank": 1,
               "text": "Pod scratch was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"scratch"}
+              "fact": {"kind":"pod","namespace":"default","name":"scratch","count":1,"change":"created"}
             }
           ]
         },
@@ -377,20 +377,23 @@ no-volume:
               "subject": "pod/default/scratch",
               "rank": 1,
               "text": "Pod scratch was assigned to worker-1.",
-              "pod": {"change":"assigned","count":1,"namespace":"default","name":"scratch"}
+              "fact": {"kind":"pod","namespace":"default","name":"scratch","count":1,"change":"assigned","node":"worker-1"}
             }
           ]
         },
         {
           "atUs": 51000000,
           "health": {"api":{"level":"up"},"app":{"name":"scratch","isServed":false,"level":"running"}},
-          "events": [{"subject":"pod/default/scratch","rank":0,"text":"Pod scratch became ready on worker-1."}]
+          "events": [
+            {
+              "subject": "pod/default/scratch",
+              "rank": 0,
+              "text": "Pod scratch became ready on worker-1.",
+              "fact": {"kind":"pod","namespace":"default","name":"scratch","count":1,"change":"ready","node":"worker-1"}
+            }
+          ]
         },
-        {
-          "atUs": 57481234,
-          "health": {"api":{"level":"up"},"app":{"name":"scratch","isServed":false,"level":"down","reason":"none of its containers is running"}},
-          "events": []
-        },
+        {"atUs":57481234,"health":{"api":{"level":"up"},"app":{"name":"scratch","isServed":false,"level":"down","obstacle":{"kind":"no-container"}}},"events":[]},
         {
           "atUs": 59000000,
           "health": {"api":{"level":"up"},"app":{"name":"scratch","isServed":false,"level":"running"}},
@@ -399,7 +402,7 @@ no-volume:
               "subject": "pod/default/scratch",
               "rank": 1,
               "text": "Pod scratch had a container restarted on worker-1.",
-              "pod": {"change":"restarted","count":1,"namespace":"default","name":"scratch"}
+              "fact": {"kind":"pod","namespace":"default","name":"scratch","count":1,"change":"restarted","node":"worker-1"}
             }
           ]
         }
@@ -514,7 +517,7 @@ pending-claim:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -798,7 +801,14 @@ pending-claim:
         {
           "atUs": 70580212,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"pod/default/scratch","rank":2,"text":"Pod scratch was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"scratch"}}]
+          "events": [
+            {
+              "subject": "pod/default/scratch",
+              "rank": 2,
+              "text": "Pod scratch was deleted.",
+              "fact": {"kind":"pod","namespace":"default","name":"scratch","count":1,"change":"deleted"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -912,7 +922,7 @@ claim:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1416,7 +1426,14 @@ claim:
         {
           "atUs": 75605607,
           "health": {"api":{"level":"up"}},
-          "events": [{"subject":"Deployment/kube-system/lab-provisioner","rank":4,"text":"Deployment kube-system/lab-provisioner was scaled from 1 to 0 replicas."}]
+          "events": [
+            {
+              "subject": "Deployment/kube-system/lab-provisioner",
+              "rank": 4,
+              "text": "Deployment kube-system/lab-provisioner was scaled from 1 to 0 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"kube-system","name":"lab-provisioner","change":"scaled","from":1,"to":0}
+            }
+          ]
         },
         {
           "atUs": 76000000,
@@ -1426,18 +1443,30 @@ claim:
               "subject": "pod/kube-system/lab-provisioner-57c84dd55-bt5pl",
               "rank": 2,
               "text": "Pod kube-system/lab-provisioner-57c84dd55-bt5pl was deleted.",
-              "pod": {
-                "change": "deleted",
-                "count": 1,
+              "fact": {
+                "kind": "pod",
                 "namespace": "kube-system",
                 "name": "lab-provisioner-57c84dd55-bt5pl",
+                "count": 1,
+                "change": "deleted",
                 "owner": "lab-provisioner",
                 "replicaSet": "lab-provisioner-57c84dd55"
               }
             }
           ]
         },
-        {"atUs":85612024,"health":{"api":{"level":"up"}},"events":[{"subject":"Deployment/default/cache","rank":4,"text":"Deployment cache was created."}]},
+        {
+          "atUs": 85612024,
+          "health": {"api":{"level":"up"}},
+          "events": [
+            {
+              "subject": "Deployment/default/cache",
+              "rank": 4,
+              "text": "Deployment cache was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"cache","change":"created"}
+            }
+          ]
+        },
         {
           "atUs": 86000000,
           "health": {"api":{"level":"up"}},
@@ -1446,7 +1475,7 @@ claim:
               "subject": "pod/default/cache-5c9df89b6-hswkl",
               "rank": 1,
               "text": "Pod cache-5c9df89b6-hswkl was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"cache-5c9df89b6-hswkl","owner":"cache","replicaSet":"cache-5c9df89b6"}
+              "fact": {"kind":"pod","namespace":"default","name":"cache-5c9df89b6-hswkl","count":1,"change":"created","owner":"cache","replicaSet":"cache-5c9df89b6"}
             }
           ]
         }
@@ -1566,7 +1595,7 @@ outlive:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1928,27 +1957,48 @@ outlive:
         {"atUs":118629999,"health":{"api":{"level":"up"},"app":{"name":"cache","isServed":false,"level":"running"}},"events":[]},
         {
           "atUs": 118723507,
-          "health": {"api":{"level":"up"},"app":{"name":"cache","isServed":false,"level":"down","reason":"none of its containers is running"}},
+          "health": {"api":{"level":"up"},"app":{"name":"cache","isServed":false,"level":"down","obstacle":{"kind":"no-container"}}},
           "events": [
             {
               "subject": "pod/default/cache-5c9df89b6-hswkl",
               "rank": 2,
               "text": "Pod cache-5c9df89b6-hswkl was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"cache-5c9df89b6-hswkl","owner":"cache","replicaSet":"cache-5c9df89b6"}
+              "fact": {"kind":"pod","namespace":"default","name":"cache-5c9df89b6-hswkl","count":1,"change":"deleted","owner":"cache","replicaSet":"cache-5c9df89b6"}
             },
             {
               "subject": "pod/default/cache-5c9df89b6-5k25d",
               "rank": 1,
               "text": "Pod cache-5c9df89b6-5k25d was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"cache-5c9df89b6-5k25d","owner":"cache","replicaSet":"cache-5c9df89b6"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "cache-5c9df89b6-5k25d",
+                "count": 1,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "cache",
+                "replicaSet": "cache-5c9df89b6"
+              }
             },
-            {"subject":"ready/Deployment/default/cache","rank":0,"text":"Deployment cache has 0 of 1 pod ready."}
+            {
+              "subject": "ready/Deployment/default/cache",
+              "rank": 0,
+              "text": "Deployment cache has 0 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"cache","ready":0,"desired":1}
+            }
           ]
         },
         {
           "atUs": 120000000,
           "health": {"api":{"level":"up"},"app":{"name":"cache","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/cache","rank":1,"text":"Deployment cache has 1 of 1 pod ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/cache",
+              "rank": 1,
+              "text": "Deployment cache has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"cache","ready":1,"desired":1}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2062,7 +2112,7 @@ statefulset:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2443,7 +2493,15 @@ statefulset:
         {
           "atUs": 131795564,
           "health": {"api":{"level":"up"},"app":{"name":"cache","isServed":false,"level":"running"}},
-          "events": [{"subject":"StatefulSet/default/db","rank":4,"text":"StatefulSet db was created."},{"subject":"service/default/db","rank":4,"text":"Service db was created."}]
+          "events": [
+            {
+              "subject": "StatefulSet/default/db",
+              "rank": 4,
+              "text": "StatefulSet db was created.",
+              "fact": {"kind":"workload","type":"StatefulSet","namespace":"default","name":"db","change":"created"}
+            },
+            {"subject":"service/default/db","rank":4,"text":"Service db was created.","fact":{"kind":"service","namespace":"default","name":"db","change":"created"}}
+          ]
         },
         {
           "atUs": 132000000,
@@ -2453,7 +2511,7 @@ statefulset:
               "subject": "pod/default/db-0",
               "rank": 1,
               "text": "Pod db-0 was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"db-0","owner":"db"}
+              "fact": {"kind":"pod","namespace":"default","name":"db-0","count":1,"change":"created","node":"worker-1","owner":"db"}
             }
           ]
         },
@@ -2465,19 +2523,44 @@ statefulset:
               "subject": "pod/default/db-1",
               "rank": 1,
               "text": "Pod db-1 was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"db-1","owner":"db"}
+              "fact": {"kind":"pod","namespace":"default","name":"db-1","count":1,"change":"created","node":"worker-1","owner":"db"}
             },
-            {"subject":"ready/StatefulSet/default/db","rank":1,"text":"StatefulSet db has 2 of 2 pods ready."},
-            {"subject":"service/default/db","rank":1,"text":"Service db has 2 ready endpoints."}
+            {
+              "subject": "ready/StatefulSet/default/db",
+              "rank": 1,
+              "text": "StatefulSet db has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"StatefulSet","namespace":"default","name":"db","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/default/db",
+              "rank": 1,
+              "text": "Service db has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"db","change":"endpoints","ready":2}
+            }
           ]
         },
         {
           "atUs": 156890661,
           "health": {"api":{"level":"up"},"app":{"name":"db","isServed":false,"level":"running"},"otherApps":[{"name":"cache","level":"running"}]},
           "events": [
-            {"subject":"pod/default/db-0","rank":2,"text":"Pod db-0 was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"db-0","owner":"db"}},
-            {"subject":"ready/StatefulSet/default/db","rank":0,"text":"StatefulSet db has 1 of 2 pods ready."},
-            {"subject":"service/default/db","rank":0,"text":"Service db has 1 ready endpoint."}
+            {
+              "subject": "pod/default/db-0",
+              "rank": 2,
+              "text": "Pod db-0 was deleted.",
+              "fact": {"kind":"pod","namespace":"default","name":"db-0","count":1,"change":"deleted","owner":"db"}
+            },
+            {
+              "subject": "ready/StatefulSet/default/db",
+              "rank": 0,
+              "text": "StatefulSet db has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"StatefulSet","namespace":"default","name":"db","ready":1,"desired":2}
+            },
+            {
+              "subject": "service/default/db",
+              "rank": 0,
+              "text": "Service db has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"default","name":"db","change":"endpoints","ready":1}
+            }
           ]
         },
         {
@@ -2488,7 +2571,7 @@ statefulset:
               "subject": "pod/default/db-0",
               "rank": 1,
               "text": "Pod db-0 was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"db-0","owner":"db"}
+              "fact": {"kind":"pod","namespace":"default","name":"db-0","count":1,"change":"created","node":"worker-1","owner":"db"}
             }
           ]
         },
@@ -2496,8 +2579,18 @@ statefulset:
           "atUs": 158000000,
           "health": {"api":{"level":"up"},"app":{"name":"db","isServed":false,"level":"running"},"otherApps":[{"name":"cache","level":"running"}]},
           "events": [
-            {"subject":"ready/StatefulSet/default/db","rank":1,"text":"StatefulSet db has 2 of 2 pods ready."},
-            {"subject":"service/default/db","rank":0,"text":"Service db has 2 ready endpoints."}
+            {
+              "subject": "ready/StatefulSet/default/db",
+              "rank": 1,
+              "text": "StatefulSet db has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"StatefulSet","namespace":"default","name":"db","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/default/db",
+              "rank": 0,
+              "text": "Service db has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"db","change":"endpoints","ready":2}
+            }
           ]
         }
       ],
@@ -2613,7 +2706,7 @@ unreachable:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3024,28 +3117,99 @@ unreachable:
         {
           "atUs": 169949347,
           "health": {"api":{"level":"up"},"app":{"name":"db","isServed":false,"level":"running"},"otherApps":[{"name":"cache","level":"running"}]},
-          "events": [{"subject":"kubelet on worker-1","rank":4,"text":"kubelet on worker-1 stopped."}]
+          "events": [
+            {
+              "subject": "kubelet on worker-1",
+              "rank": 4,
+              "text": "kubelet on worker-1 stopped.",
+              "fact": {"kind":"component","host":"worker-1","name":"kubelet","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 226000000,
           "health": {"api":{"level":"up"},"app":{"name":"db","isServed":false,"level":"running"},"otherApps":[{"name":"cache","level":"running"}]},
           "events": [
-            {"subject":"node/worker-1","rank":2,"text":"Node worker-1 is NotReady: its kubelet stopped sending heartbeats.","label":"worker-1 NotReady"},
-            {"subject":"service/default/db","rank":2,"text":"Service db has no ready endpoints."},
-            {"subject":"pod/default/cache-5c9df89b6-5k25d","rank":1,"text":"3 pods on worker-1 will be evicted in about 5 minutes."},
-            {"subject":"ready/Deployment/default/cache","rank":0,"text":"Deployment cache has 0 of 1 pod ready."},
-            {"subject":"ready/StatefulSet/default/db","rank":0,"text":"StatefulSet db has 0 of 2 pods ready."}
+            {
+              "subject": "node/worker-1",
+              "rank": 2,
+              "text": "Node worker-1 is NotReady: its kubelet stopped sending heartbeats.",
+              "label": "worker-1 NotReady",
+              "fact": {"kind":"node","host":"worker-1","change":"not-ready","isSilent":true}
+            },
+            {
+              "subject": "service/default/db",
+              "rank": 2,
+              "text": "Service db has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"db","change":"endpoints","ready":0}
+            },
+            {
+              "subject": "pod/default/cache-5c9df89b6-5k25d",
+              "rank": 1,
+              "text": "3 pods on worker-1 will be evicted in about 5 minutes.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "cache-5c9df89b6-5k25d",
+                "count": 3,
+                "change": "eviction-due",
+                "node": "worker-1",
+                "isBare": false,
+                "seconds": 300,
+                "owner": "cache",
+                "replicaSet": "cache-5c9df89b6"
+              }
+            },
+            {
+              "subject": "ready/Deployment/default/cache",
+              "rank": 0,
+              "text": "Deployment cache has 0 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"cache","ready":0,"desired":1}
+            },
+            {
+              "subject": "ready/StatefulSet/default/db",
+              "rank": 0,
+              "text": "StatefulSet db has 0 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"StatefulSet","namespace":"default","name":"db","ready":0,"desired":2}
+            }
           ]
         },
         {
           "atUs": 526000000,
           "health": {"api":{"level":"up"},"app":{"name":"db","isServed":false,"level":"running"},"otherApps":[{"name":"cache","level":"running"}]},
           "events": [
-            {"subject":"pod/default/cache-5c9df89b6-5k25d","rank":2,"text":"3 pods were evicted from worker-1.","label":"pods evicted"},
+            {
+              "subject": "pod/default/cache-5c9df89b6-5k25d",
+              "rank": 2,
+              "text": "3 pods were evicted from worker-1.",
+              "label": "pods evicted",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "cache-5c9df89b6-5k25d",
+                "count": 3,
+                "change": "evicted",
+                "node": "worker-1",
+                "isBare": false,
+                "owner": "cache",
+                "replicaSet": "cache-5c9df89b6",
+                "evictedPods": 3
+              }
+            },
             {
               "subject": "pod/default/cache-5c9df89b6-7rtjk",
               "rank": 1,
-              "text": "Pod cache-5c9df89b6-7rtjk can’t be scheduled: node(s) had untolerated taint(s); node(s) didn't match PersistentVolume's node affinity."
+              "text": "Pod cache-5c9df89b6-7rtjk can’t be scheduled: node(s) had untolerated taint(s); node(s) didn't match PersistentVolume's node affinity.",
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "cache-5c9df89b6-7rtjk",
+                "count": 1,
+                "change": "unschedulable",
+                "reasons": ["node(s) had untolerated taint(s)","node(s) didn't match PersistentVolume's node affinity"],
+                "owner": "cache",
+                "replicaSet": "cache-5c9df89b6"
+              }
             }
           ]
         }
@@ -3162,7 +3326,7 @@ force-delete:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3576,7 +3740,7 @@ force-delete:
               "subject": "pod/default/db-0",
               "rank": 1,
               "text": "Pod db-0 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"db-0","owner":"db"}
+              "fact": {"kind":"pod","namespace":"default","name":"db-0","count":1,"change":"created","node":"worker-2","owner":"db"}
             }
           ]
         },
@@ -3584,8 +3748,18 @@ force-delete:
           "atUs": 537000000,
           "health": {"api":{"level":"up"},"app":{"name":"db","isServed":false,"level":"running"},"otherApps":[{"name":"cache","level":"running"}]},
           "events": [
-            {"subject":"service/default/db","rank":1,"text":"Service db has 1 ready endpoint."},
-            {"subject":"ready/StatefulSet/default/db","rank":0,"text":"StatefulSet db has 1 of 2 pods ready."}
+            {
+              "subject": "service/default/db",
+              "rank": 1,
+              "text": "Service db has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"default","name":"db","change":"endpoints","ready":1}
+            },
+            {
+              "subject": "ready/StatefulSet/default/db",
+              "rank": 0,
+              "text": "StatefulSet db has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"StatefulSet","namespace":"default","name":"db","ready":1,"desired":2}
+            }
           ]
         }
       ],
@@ -3705,7 +3879,7 @@ out-of-service:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4122,7 +4296,7 @@ out-of-service:
         {
           "atUs": 551040000,
           "health": {"api":{"level":"up"},"app":{"name":"db","isServed":false,"level":"running"},"otherApps":[{"name":"cache","level":"down"}]},
-          "events": [{"subject":"power/worker-1","rank":4,"text":"worker-1 powered off."}]
+          "events": [{"subject":"power/worker-1","rank":4,"text":"worker-1 powered off.","fact":{"kind":"power","hosts":["worker-1"],"isOn":false}}]
         },
         {
           "atUs": 586000000,
@@ -4132,10 +4306,21 @@ out-of-service:
               "subject": "pod/default/db-1",
               "rank": 1,
               "text": "Pod db-1 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"db-1","owner":"db"}
+              "fact": {"kind":"pod","namespace":"default","name":"db-1","count":1,"change":"created","node":"worker-2","owner":"db"}
             },
-            {"subject":"ready/StatefulSet/default/db","rank":1,"text":"StatefulSet db has 2 of 2 pods ready.","label":"replacements running"},
-            {"subject":"service/default/db","rank":0,"text":"Service db has 2 ready endpoints."}
+            {
+              "subject": "ready/StatefulSet/default/db",
+              "rank": 1,
+              "text": "StatefulSet db has 2 of 2 pods ready.",
+              "label": "replacements running",
+              "fact": {"kind":"ready","type":"StatefulSet","namespace":"default","name":"db","ready":2,"desired":2,"isReplaced":true}
+            },
+            {
+              "subject": "service/default/db",
+              "rank": 0,
+              "text": "Service db has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"db","change":"endpoints","ready":2}
+            }
           ]
         }
       ],
@@ -4253,7 +4438,7 @@ reclaim:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4625,16 +4810,26 @@ reclaim:
           "atUs": 674079130,
           "health": {"api":{"level":"up"},"app":{"name":"cache","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"StatefulSet/default/db","rank":4,"text":"StatefulSet db is gone from the API."},
-            {"subject":"pod/default/db-0","rank":2,"text":"Pod db-0 was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"db-0"}}
+            {
+              "subject": "StatefulSet/default/db",
+              "rank": 4,
+              "text": "StatefulSet db is gone from the API.",
+              "fact": {"kind":"workload","type":"StatefulSet","namespace":"default","name":"db","change":"gone"}
+            },
+            {"subject":"pod/default/db-0","rank":2,"text":"Pod db-0 was deleted.","fact":{"kind":"pod","namespace":"default","name":"db-0","count":1,"change":"deleted"}}
           ]
         },
         {
           "atUs": 674131009,
           "health": {"api":{"level":"up"},"app":{"name":"cache","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"pod/default/db-1","rank":2,"text":"Pod db-1 was deleted.","pod":{"change":"deleted","count":1,"namespace":"default","name":"db-1"}},
-            {"subject":"service/default/db","rank":2,"text":"Service db has no ready endpoints."}
+            {"subject":"pod/default/db-1","rank":2,"text":"Pod db-1 was deleted.","fact":{"kind":"pod","namespace":"default","name":"db-1","count":1,"change":"deleted"}},
+            {
+              "subject": "service/default/db",
+              "rank": 2,
+              "text": "Service db has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"db","change":"endpoints","ready":0}
+            }
           ]
         }
       ],
@@ -4759,7 +4954,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

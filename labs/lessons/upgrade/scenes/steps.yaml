@@ -209,7 +209,7 @@ plan:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -758,12 +758,25 @@ plan:
           "atUs": 67000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"Job/kube-system/upgrade-health-check-jj4pq","rank":4,"text":"Job kube-system/upgrade-health-check-jj4pq was created."},
+            {
+              "subject": "Job/kube-system/upgrade-health-check-jj4pq",
+              "rank": 4,
+              "text": "Job kube-system/upgrade-health-check-jj4pq was created.",
+              "fact": {"kind":"workload","type":"Job","namespace":"kube-system","name":"upgrade-health-check-jj4pq","change":"created"}
+            },
             {
               "subject": "pod/kube-system/upgrade-health-check-jj4pq-492gx",
               "rank": 1,
               "text": "Pod kube-system/upgrade-health-check-jj4pq-492gx was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"upgrade-health-check-jj4pq-492gx","owner":"upgrade-health-check-jj4pq"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "upgrade-health-check-jj4pq-492gx",
+                "count": 1,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "upgrade-health-check-jj4pq"
+              }
             }
           ]
         },
@@ -771,8 +784,18 @@ plan:
           "atUs": 68000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"outcome/Job/kube-system/upgrade-health-check-jj4pq","rank":2,"text":"Job kube-system/upgrade-health-check-jj4pq completed: 1 pod succeeded."},
-            {"subject":"pod/kube-system/upgrade-health-check-jj4pq-492gx","rank":0,"text":"Pod kube-system/upgrade-health-check-jj4pq-492gx completed."}
+            {
+              "subject": "outcome/Job/kube-system/upgrade-health-check-jj4pq",
+              "rank": 2,
+              "text": "Job kube-system/upgrade-health-check-jj4pq completed: 1 pod succeeded.",
+              "fact": {"kind":"job-completed","type":"Job","namespace":"kube-system","name":"upgrade-health-check-jj4pq","succeeded":1}
+            },
+            {
+              "subject": "pod/kube-system/upgrade-health-check-jj4pq-492gx",
+              "rank": 0,
+              "text": "Pod kube-system/upgrade-health-check-jj4pq-492gx completed.",
+              "fact": {"kind":"pod","namespace":"kube-system","name":"upgrade-health-check-jj4pq-492gx","count":1,"change":"completed","owner":"upgrade-health-check-jj4pq"}
+            }
           ]
         }
       ],
@@ -1006,7 +1029,7 @@ apply:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1635,12 +1658,25 @@ apply:
           "atUs": 72000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"Job/kube-system/upgrade-health-check-5j8fd","rank":4,"text":"Job kube-system/upgrade-health-check-5j8fd was created."},
+            {
+              "subject": "Job/kube-system/upgrade-health-check-5j8fd",
+              "rank": 4,
+              "text": "Job kube-system/upgrade-health-check-5j8fd was created.",
+              "fact": {"kind":"workload","type":"Job","namespace":"kube-system","name":"upgrade-health-check-5j8fd","change":"created"}
+            },
             {
               "subject": "pod/kube-system/upgrade-health-check-5j8fd-nnt2m",
               "rank": 1,
               "text": "Pod kube-system/upgrade-health-check-5j8fd-nnt2m was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"upgrade-health-check-5j8fd-nnt2m","owner":"upgrade-health-check-5j8fd"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "upgrade-health-check-5j8fd-nnt2m",
+                "count": 1,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "upgrade-health-check-5j8fd"
+              }
             }
           ]
         },
@@ -1648,49 +1684,93 @@ apply:
           "atUs": 73000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"outcome/Job/kube-system/upgrade-health-check-5j8fd","rank":2,"text":"Job kube-system/upgrade-health-check-5j8fd completed: 1 pod succeeded."},
-            {"subject":"pod/kube-system/upgrade-health-check-5j8fd-nnt2m","rank":0,"text":"Pod kube-system/upgrade-health-check-5j8fd-nnt2m completed."}
+            {
+              "subject": "outcome/Job/kube-system/upgrade-health-check-5j8fd",
+              "rank": 2,
+              "text": "Job kube-system/upgrade-health-check-5j8fd completed: 1 pod succeeded.",
+              "fact": {"kind":"job-completed","type":"Job","namespace":"kube-system","name":"upgrade-health-check-5j8fd","succeeded":1}
+            },
+            {
+              "subject": "pod/kube-system/upgrade-health-check-5j8fd-nnt2m",
+              "rank": 0,
+              "text": "Pod kube-system/upgrade-health-check-5j8fd-nnt2m completed.",
+              "fact": {"kind":"pod","namespace":"kube-system","name":"upgrade-health-check-5j8fd-nnt2m","count":1,"change":"completed","owner":"upgrade-health-check-5j8fd"}
+            }
           ]
         },
         {
           "atUs": 76000000,
           "health": {
-            "api": {"level":"partial","reason":"the etcd member on cp-1 isn’t listening on port 2379","subject":"cp-1/etcd"},
+            "api": {"level":"partial","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-1","port":2379},"subject":"cp-1/etcd"},
             "app": {"name":"shop","isServed":true,"level":"up"}
           },
           "events": []
         },
         {
           "atUs": 83000000,
-          "health": {
-            "api": {"level":"partial","reason":"the API server on cp-1 hasn’t reconnected to etcd","subject":"cp-1/kube-apiserver"},
-            "app": {"name":"shop","isServed":true,"level":"up"}
-          },
-          "events": [{"subject":"leader/etcd","rank":2,"text":"cp-3 was elected etcd leader for term 3.","label":"new etcd leader"}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"reconnecting","host":"cp-1"},"subject":"cp-1/kube-apiserver"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-3 was elected etcd leader for term 3.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"etcd","hasPeers":true,"term":3}
+            }
+          ]
         },
         {"atUs":84000000,"health":{"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},"events":[]},
         {
           "atUs": 85000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-1","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-1"]},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"shop","isServed":true,"level":"up"}
           },
-          "events": [{"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is starting."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            }
+          ]
         },
         {
           "atUs": 90000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is starting.","label":"cp-1 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is starting.",
+              "label": "cp-1 marked down",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":3,"backendsUp":2,"cause":"starting"}
+            }
+          ]
         },
         {
           "atUs": 96000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":2,"text":"kube-controller-manager on cp-1 exited and is waiting to be restarted."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 97000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            }
+          ]
         },
         {
           "atUs": 100000000,
@@ -1700,7 +1780,8 @@ apply:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-2 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-2","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         },
@@ -1708,16 +1789,36 @@ apply:
           "atUs": 116000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."},
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is starting."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 117000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is starting."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"running"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            }
           ]
         }
       ],
@@ -1939,7 +2040,7 @@ skew:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2726,7 +2827,7 @@ control-plane:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3428,153 +3529,260 @@ control-plane:
         {
           "atUs": 127000000,
           "health": {
-            "api": {"level":"partial","reason":"the etcd member on cp-2 isn’t listening on port 2379","subject":"cp-2/etcd"},
+            "api": {"level":"partial","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-2","port":2379},"subject":"cp-2/etcd"},
             "app": {"name":"shop","isServed":true,"level":"up"}
           },
           "events": []
         },
         {
           "atUs": 134000000,
-          "health": {"api":{"level":"partial","reason":"the etcd member on cp-2 isn’t running","subject":"cp-2/etcd"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is starting."}]
+          "health": {
+            "api": {"level":"partial","obstacle":{"kind":"not-running","server":"etcd","host":"cp-2"},"subject":"cp-2/etcd"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
+          "events": [{"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is starting.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"starting"}}]
         },
         {
           "atUs": 135000000,
-          "health": {
-            "api": {"level":"partial","reason":"the API server on cp-2 hasn’t reconnected to etcd","subject":"cp-2/kube-apiserver"},
-            "app": {"name":"shop","isServed":true,"level":"up"}
-          },
-          "events": [{"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"reconnecting","host":"cp-2"},"subject":"cp-2/kube-apiserver"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"etcd on cp-2","rank":0,"text":"etcd on cp-2 is running.","fact":{"kind":"component","host":"cp-2","name":"etcd","change":"running"}}]
         },
         {
           "atUs": 136000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-2","subject":"cp-2/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-2"]},"subject":"cp-2/kube-apiserver"},
             "app": {"name":"shop","isServed":true,"level":"up"}
           },
           "events": [
-            {"subject":"Job/kube-system/upgrade-health-check-jj4pq","rank":4,"text":"Job kube-system/upgrade-health-check-jj4pq is gone from the API."},
+            {
+              "subject": "Job/kube-system/upgrade-health-check-jj4pq",
+              "rank": 4,
+              "text": "Job kube-system/upgrade-health-check-jj4pq is gone from the API.",
+              "fact": {"kind":"workload","type":"Job","namespace":"kube-system","name":"upgrade-health-check-jj4pq","change":"gone"}
+            },
             {
               "subject": "pod/kube-system/upgrade-health-check-jj4pq-492gx",
               "rank": 2,
               "text": "Pod kube-system/upgrade-health-check-jj4pq-492gx was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"kube-system","name":"upgrade-health-check-jj4pq-492gx","owner":"upgrade-health-check-jj4pq"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"upgrade-health-check-jj4pq-492gx","count":1,"change":"deleted","owner":"upgrade-health-check-jj4pq"}
             },
-            {"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is starting."}
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 143000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 down: its API server is starting.","label":"cp-2 marked down"}]
+          "events": [
+            {
+              "subject": "backend/cp-2",
+              "rank": 2,
+              "text": "The load balancer marked cp-2 down: its API server is starting.",
+              "label": "cp-2 marked down",
+              "fact": {"kind":"backend","host":"cp-2","isUp":false,"backends":3,"backendsUp":2,"cause":"starting"}
+            }
+          ]
         },
         {
           "atUs": 154000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"Job/kube-system/upgrade-health-check-5j8fd","rank":4,"text":"Job kube-system/upgrade-health-check-5j8fd is gone from the API."},
+            {
+              "subject": "Job/kube-system/upgrade-health-check-5j8fd",
+              "rank": 4,
+              "text": "Job kube-system/upgrade-health-check-5j8fd is gone from the API.",
+              "fact": {"kind":"workload","type":"Job","namespace":"kube-system","name":"upgrade-health-check-5j8fd","change":"gone"}
+            },
             {
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-3 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-3","name":"kube-controller-manager","hasPeers":true}
             },
             {
               "subject": "pod/kube-system/upgrade-health-check-5j8fd-nnt2m",
               "rank": 2,
               "text": "Pod kube-system/upgrade-health-check-5j8fd-nnt2m was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"kube-system","name":"upgrade-health-check-5j8fd-nnt2m","owner":"upgrade-health-check-5j8fd"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"upgrade-health-check-5j8fd-nnt2m","count":1,"change":"deleted","owner":"upgrade-health-check-5j8fd"}
             }
           ]
         },
         {
           "atUs": 167000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-2","rank":0,"text":"kube-apiserver on cp-2 is running."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-2",
+              "rank": 0,
+              "text": "kube-apiserver on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-apiserver","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 173000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up."}]
+          "events": [{"subject":"backend/cp-2","rank":2,"text":"The load balancer marked cp-2 up.","fact":{"kind":"backend","host":"cp-2","isUp":true,"backends":3,"backendsUp":3}}]
         },
         {
           "atUs": 177000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is starting."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is starting."}
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 178000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-2","rank":0,"text":"kube-controller-manager on cp-2 is running."},
-            {"subject":"kube-scheduler on cp-2","rank":0,"text":"kube-scheduler on cp-2 is running."}
+            {
+              "subject": "kube-controller-manager on cp-2",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-controller-manager","change":"running"}
+            },
+            {
+              "subject": "kube-scheduler on cp-2",
+              "rank": 0,
+              "text": "kube-scheduler on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-scheduler","change":"running"}
+            }
           ]
         },
         {
           "atUs": 181000000,
           "health": {
-            "api": {"level":"partial","reason":"the etcd member on cp-3 isn’t listening on port 2379","subject":"cp-3/etcd"},
+            "api": {"level":"partial","obstacle":{"kind":"wrong-port","server":"etcd","host":"cp-3","port":2379},"subject":"cp-3/etcd"},
             "app": {"name":"shop","isServed":true,"level":"up"}
           },
           "events": []
         },
         {
           "atUs": 188000000,
-          "health": {"api":{"level":"partial","reason":"the etcd member on cp-3 isn’t running","subject":"cp-3/etcd"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "health": {
+            "api": {"level":"partial","obstacle":{"kind":"not-running","server":"etcd","host":"cp-3"},"subject":"cp-3/etcd"},
+            "app": {"name":"shop","isServed":true,"level":"up"}
+          },
           "events": [
-            {"subject":"leader/etcd","rank":2,"text":"cp-1 was elected etcd leader for term 4.","label":"new etcd leader"},
-            {"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is starting."}
+            {
+              "subject": "leader/etcd",
+              "rank": 2,
+              "text": "cp-1 was elected etcd leader for term 4.",
+              "label": "new etcd leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"etcd","hasPeers":true,"term":4}
+            },
+            {"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is starting.","fact":{"kind":"component","host":"cp-3","name":"etcd","change":"starting"}}
           ]
         },
         {
           "atUs": 189000000,
-          "health": {
-            "api": {"level":"partial","reason":"the API server on cp-3 hasn’t reconnected to etcd","subject":"cp-3/kube-apiserver"},
-            "app": {"name":"shop","isServed":true,"level":"up"}
-          },
-          "events": [{"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is running."}]
+          "health": {"api":{"level":"partial","obstacle":{"kind":"reconnecting","host":"cp-3"},"subject":"cp-3/kube-apiserver"},"app":{"name":"shop","isServed":true,"level":"up"}},
+          "events": [{"subject":"etcd on cp-3","rank":0,"text":"etcd on cp-3 is running.","fact":{"kind":"component","host":"cp-3","name":"etcd","change":"running"}}]
         },
         {
           "atUs": 191000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-scheduler on cp-3","rank":2,"text":"kube-scheduler on cp-3 exited and is waiting to be restarted."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 2,
+              "text": "kube-scheduler on cp-3 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 192000000,
           "health": {
-            "api": {"level":"partial","reason":"the load balancer still sends requests to cp-3","subject":"cp-3/kube-apiserver"},
+            "api": {"level":"partial","obstacle":{"kind":"dead-backends","hosts":["cp-3"]},"subject":"cp-3/kube-apiserver"},
             "app": {"name":"shop","isServed":true,"level":"up"}
           },
           "events": [
-            {"subject":"kube-apiserver on cp-3","rank":0,"text":"kube-apiserver on cp-3 is starting."},
-            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is running, but can’t use the API."}
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 0,
+              "text": "kube-apiserver on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 0,
+              "text": "kube-scheduler on cp-3 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 197000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-2 acquired the Lease and is now the leader.","label":"new scheduler leader"},
-            {"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 down: its API server is starting.","label":"cp-3 marked down"}
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-2 acquired the Lease and is now the leader.",
+              "label": "new scheduler leader",
+              "fact": {"kind":"leader","host":"cp-2","name":"kube-scheduler","hasPeers":true}
+            },
+            {
+              "subject": "backend/cp-3",
+              "rank": 2,
+              "text": "The load balancer marked cp-3 down: its API server is starting.",
+              "label": "cp-3 marked down",
+              "fact": {"kind":"backend","host":"cp-3","isUp":false,"backends":3,"backendsUp":2,"cause":"starting"}
+            }
           ]
         },
         {
           "atUs": 203000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-3","rank":2,"text":"kube-controller-manager on cp-3 exited and is waiting to be restarted."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-3 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"exited"}
+            }
+          ]
         },
         {
           "atUs": 204000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is starting."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"starting"}
+            }
+          ]
         },
         {
           "atUs": 205000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is running, but can’t use the API."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-3 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"cut-off"}
+            }
+          ]
         },
         {
           "atUs": 209000000,
@@ -3584,72 +3792,159 @@ control-plane:
               "subject": "leader/kube-controller-manager",
               "rank": 2,
               "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
-              "label": "new controller leader"
+              "label": "new controller leader",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":true}
             }
           ]
         },
         {
           "atUs": 223000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-apiserver on cp-3","rank":0,"text":"kube-apiserver on cp-3 is running."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-3",
+              "rank": 0,
+              "text": "kube-apiserver on cp-3 is running.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-apiserver","change":"running"}
+            }
+          ]
         },
         {
           "atUs": 227000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up."}]
+          "events": [{"subject":"backend/cp-3","rank":2,"text":"The load balancer marked cp-3 up.","fact":{"kind":"backend","host":"cp-3","isUp":true,"backends":3,"backendsUp":3}}]
         },
         {
           "atUs": 232000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is starting."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"starting"}
+            }
+          ]
         },
         {
           "atUs": 232809668,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-controller-manager on cp-3","rank":0,"text":"kube-controller-manager on cp-3 is running."},
-            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is starting."}
+            {
+              "subject": "kube-controller-manager on cp-3",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-3 is running.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-controller-manager","change":"running"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 0,
+              "text": "kube-scheduler on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 233000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is starting."},
-            {"subject":"kube-scheduler on cp-3","rank":0,"text":"kube-scheduler on cp-3 is running."}
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-3",
+              "rank": 0,
+              "text": "kube-scheduler on cp-3 is running.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-scheduler","change":"running"}
+            }
           ]
         },
         {
           "atUs": 234000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is starting."},
-            {"subject":"kube-proxy on cp-3","rank":0,"text":"kube-proxy on cp-3 is starting."}
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is starting.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"starting"}
+            },
+            {
+              "subject": "kube-proxy on cp-3",
+              "rank": 0,
+              "text": "kube-proxy on cp-3 is starting.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 235000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-proxy on worker-2","rank":2,"text":"kube-proxy on worker-2 exited and is waiting to be restarted."},
-            {"subject":"kube-proxy on cp-1","rank":0,"text":"kube-proxy on cp-1 is running."},
-            {"subject":"kube-proxy on cp-2","rank":0,"text":"kube-proxy on cp-2 is running."},
-            {"subject":"kube-proxy on worker-1","rank":0,"text":"kube-proxy on worker-1 is starting."}
+            {
+              "subject": "kube-proxy on worker-2",
+              "rank": 2,
+              "text": "kube-proxy on worker-2 exited and is waiting to be restarted.",
+              "fact": {"kind":"component","host":"worker-2","name":"kube-proxy","change":"exited"}
+            },
+            {
+              "subject": "kube-proxy on cp-1",
+              "rank": 0,
+              "text": "kube-proxy on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-proxy","change":"running"}
+            },
+            {
+              "subject": "kube-proxy on cp-2",
+              "rank": 0,
+              "text": "kube-proxy on cp-2 is running.",
+              "fact": {"kind":"component","host":"cp-2","name":"kube-proxy","change":"running"}
+            },
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 0,
+              "text": "kube-proxy on worker-1 is starting.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 236000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"kube-proxy on cp-3","rank":0,"text":"kube-proxy on cp-3 is running."},
-            {"subject":"kube-proxy on worker-1","rank":0,"text":"kube-proxy on worker-1 is running."},
-            {"subject":"kube-proxy on worker-2","rank":0,"text":"kube-proxy on worker-2 is starting."}
+            {
+              "subject": "kube-proxy on cp-3",
+              "rank": 0,
+              "text": "kube-proxy on cp-3 is running.",
+              "fact": {"kind":"component","host":"cp-3","name":"kube-proxy","change":"running"}
+            },
+            {
+              "subject": "kube-proxy on worker-1",
+              "rank": 0,
+              "text": "kube-proxy on worker-1 is running.",
+              "fact": {"kind":"component","host":"worker-1","name":"kube-proxy","change":"running"}
+            },
+            {
+              "subject": "kube-proxy on worker-2",
+              "rank": 0,
+              "text": "kube-proxy on worker-2 is starting.",
+              "fact": {"kind":"component","host":"worker-2","name":"kube-proxy","change":"starting"}
+            }
           ]
         },
         {
           "atUs": 238000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"kube-proxy on worker-2","rank":0,"text":"kube-proxy on worker-2 is running."}]
+          "events": [
+            {
+              "subject": "kube-proxy on worker-2",
+              "rank": 0,
+              "text": "kube-proxy on worker-2 is running.",
+              "fact": {"kind":"component","host":"worker-2","name":"kube-proxy","change":"running"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3888,7 +4183,7 @@ kubelets:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4530,12 +4825,12 @@ kubelets:
         {
           "atUs": 242052076,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"cordon/cp-1","rank":4,"text":"Node cp-1 was cordoned."}]
+          "events": [{"subject":"cordon/cp-1","rank":4,"text":"Node cp-1 was cordoned.","fact":{"kind":"cordon","host":"cp-1","isCordoned":true}}]
         },
         {
           "atUs": 248277204,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"cordon/cp-1","rank":4,"text":"Node cp-1 was uncordoned."}]
+          "events": [{"subject":"cordon/cp-1","rank":4,"text":"Node cp-1 was uncordoned.","fact":{"kind":"cordon","host":"cp-1","isCordoned":false}}]
         }
       ],
       "inputs": [
@@ -4763,7 +5058,7 @@ worker:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -5379,57 +5674,106 @@ worker:
           "atUs": 265000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned."},
+            {"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned.","fact":{"kind":"cordon","host":"worker-1","isCordoned":true}},
             {
               "subject": "pod/default/shop-856f54998d-jkd9h",
               "rank": 2,
               "text": "Pod shop-856f54998d-jkd9h was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-856f54998d-jkd9h","owner":"shop","replicaSet":"shop-856f54998d"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-856f54998d-jkd9h","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-856f54998d"}
             },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-c4ps6",
               "rank": 2,
               "text": "Pod kube-system/coredns-5f666556b4-c4ps6 was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"kube-system","name":"coredns-5f666556b4-c4ps6","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+              "fact": {"kind":"pod","namespace":"kube-system","name":"coredns-5f666556b4-c4ps6","count":1,"change":"deleted","owner":"coredns","replicaSet":"coredns-5f666556b4"}
             },
             {
               "subject": "pod/default/shop-856f54998d-rscdr",
               "rank": 1,
               "text": "Pod shop-856f54998d-rscdr was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-856f54998d-rscdr","owner":"shop","replicaSet":"shop-856f54998d"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-856f54998d-rscdr","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-856f54998d"}
             },
             {
               "subject": "pod/kube-system/coredns-5f666556b4-t7hfn",
               "rank": 1,
               "text": "Pod kube-system/coredns-5f666556b4-t7hfn was created and assigned to cp-3.",
-              "pod": {"change":"created","count":1,"namespace":"kube-system","name":"coredns-5f666556b4-t7hfn","owner":"coredns","replicaSet":"coredns-5f666556b4"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "kube-system",
+                "name": "coredns-5f666556b4-t7hfn",
+                "count": 1,
+                "change": "created",
+                "node": "cp-3",
+                "owner": "coredns",
+                "replicaSet": "coredns-5f666556b4"
+              }
             },
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 1 of 2 pods ready."},
-            {"subject":"ready/Deployment/kube-system/coredns","rank":0,"text":"Deployment kube-system/coredns has 1 of 2 pods ready."},
-            {"subject":"service/default/shop","rank":0,"text":"Service shop has 1 ready endpoint."},
-            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 1 ready endpoint."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":1,"desired":2}
+            },
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 0,
+              "text": "Deployment kube-system/coredns has 1 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":1,"desired":2}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 0,
+              "text": "Service shop has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":1}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 0,
+              "text": "Service kube-system/kube-dns has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":1}
+            }
           ]
         },
         {
           "atUs": 275000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"ready/Deployment/kube-system/coredns","rank":1,"text":"Deployment kube-system/coredns has 2 of 2 pods ready."},
-            {"subject":"service/kube-system/kube-dns","rank":0,"text":"Service kube-system/kube-dns has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/kube-system/coredns",
+              "rank": 1,
+              "text": "Deployment kube-system/coredns has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"coredns","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/kube-system/kube-dns",
+              "rank": 0,
+              "text": "Service kube-system/kube-dns has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"kube-dns","change":"endpoints","ready":2}
+            }
           ]
         },
         {
           "atUs": 276000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 2 of 2 pods ready."},
-            {"subject":"service/default/shop","rank":0,"text":"Service shop has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/default/shop",
+              "rank": 0,
+              "text": "Service shop has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"default","name":"shop","change":"endpoints","ready":2}
+            }
           ]
         },
         {
           "atUs": 286642880,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":true,"level":"up"}},
-          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was uncordoned."}]
+          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was uncordoned.","fact":{"kind":"cordon","host":"worker-1","isCordoned":false}}]
         }
       ],
       "inputs": [
@@ -5666,7 +6010,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -255,7 +255,7 @@ validate:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1050,7 +1050,7 @@ mutate:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1610,7 +1610,14 @@ mutate:
         {
           "atUs": 54221597,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"policy-webhook","level":"up"}]},
-          "events": [{"subject":"pod/default/one","rank":1,"text":"Pod one was created, with no node yet.","pod":{"change":"created","count":1,"namespace":"default","name":"one"}}]
+          "events": [
+            {
+              "subject": "pod/default/one",
+              "rank": 1,
+              "text": "Pod one was created, with no node yet.",
+              "fact": {"kind":"pod","namespace":"default","name":"one","count":1,"change":"created"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1914,7 +1921,7 @@ fail-closed:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2390,7 +2397,7 @@ fail-closed:
       "programs": []
     },
     "health": {
-      "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+      "api": {"level":"partial","obstacle":{"kind":"webhook"}},
       "app": {"name":"web","isServed":true,"level":"up"},
       "otherApps": [{"name":"policy-webhook","level":"down"}]
     },
@@ -2447,19 +2454,37 @@ fail-closed:
         {
           "atUs": 57296510,
           "health": {
-            "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+            "api": {"level":"partial","obstacle":{"kind":"webhook"}},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"policy-webhook","level":"down"}]
           },
           "events": [
-            {"subject":"Deployment/policy/policy-webhook","rank":4,"text":"Deployment policy/policy-webhook was scaled from 2 to 0 replicas."},
+            {
+              "subject": "Deployment/policy/policy-webhook",
+              "rank": 4,
+              "text": "Deployment policy/policy-webhook was scaled from 2 to 0 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"policy","name":"policy-webhook","change":"scaled","from":2,"to":0}
+            },
             {
               "subject": "pod/policy/policy-webhook-5f88fdbcbb-9h6jv",
               "rank": 2,
               "text": "2 pods in policy were deleted.",
-              "pod": {"change":"deleted","count":2,"namespace":"policy","name":"policy-webhook-5f88fdbcbb-9h6jv","owner":"policy-webhook","replicaSet":"policy-webhook-5f88fdbcbb"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "policy",
+                "name": "policy-webhook-5f88fdbcbb-9h6jv",
+                "count": 2,
+                "change": "deleted",
+                "owner": "policy-webhook",
+                "replicaSet": "policy-webhook-5f88fdbcbb"
+              }
             },
-            {"subject":"service/policy/policy-webhook","rank":2,"text":"Service policy/policy-webhook has no ready endpoints."}
+            {
+              "subject": "service/policy/policy-webhook",
+              "rank": 2,
+              "text": "Service policy/policy-webhook has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"policy","name":"policy-webhook","change":"endpoints","ready":0}
+            }
           ]
         }
       ],
@@ -2774,7 +2799,7 @@ fail-open:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -3253,7 +3278,7 @@ fail-open:
       "programs": []
     },
     "health": {
-      "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+      "api": {"level":"partial","obstacle":{"kind":"webhook"}},
       "app": {"name":"web","isServed":true,"level":"up"},
       "otherApps": [{"name":"policy-webhook","level":"down"}]
     },
@@ -3328,13 +3353,13 @@ fail-open:
             "4": {"atUs":63323129,"request":"create pods/two","status":201,"kind":"Pod","namespace":"default","name":"two","excluded":null}
           }
         },
-        "health": {"api":{"level":"up","reason":null}}
+        "health": {"api":{"level":"up","obstacle":null}}
       },
       "entries": [
         {
           "atUs": 63309999,
           "health": {
-            "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+            "api": {"level":"partial","obstacle":{"kind":"webhook"}},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"policy-webhook","level":"down"}]
           },
@@ -3348,7 +3373,14 @@ fail-open:
         {
           "atUs": 63323332,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"policy-webhook","level":"down"}]},
-          "events": [{"subject":"pod/default/two","rank":1,"text":"Pod two was created, with no node yet.","pod":{"change":"created","count":1,"namespace":"default","name":"two"}}]
+          "events": [
+            {
+              "subject": "pod/default/two",
+              "rank": 1,
+              "text": "Pod two was created, with no node yet.",
+              "fact": {"kind":"pod","namespace":"default","name":"two","count":1,"change":"created"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -3662,7 +3694,7 @@ deadlock:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -4150,7 +4182,7 @@ deadlock:
       "programs": []
     },
     "health": {
-      "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+      "api": {"level":"partial","obstacle":{"kind":"webhook"}},
       "app": {"name":"web","isServed":true,"level":"up"},
       "otherApps": [{"name":"policy-webhook","level":"down"}]
     },
@@ -4178,7 +4210,7 @@ deadlock:
         {
           "atUs": 66339999,
           "health": {
-            "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+            "api": {"level":"partial","obstacle":{"kind":"webhook"}},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"policy-webhook","level":"down"}]
           },
@@ -4187,20 +4219,34 @@ deadlock:
         {
           "atUs": 66347407,
           "health": {
-            "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+            "api": {"level":"partial","obstacle":{"kind":"webhook"}},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"policy-webhook","level":"down"}]
           },
-          "events": [{"subject":"Deployment/policy/policy-webhook","rank":4,"text":"Deployment policy/policy-webhook was scaled from 0 to 2 replicas."}]
+          "events": [
+            {
+              "subject": "Deployment/policy/policy-webhook",
+              "rank": 4,
+              "text": "Deployment policy/policy-webhook was scaled from 0 to 2 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"policy","name":"policy-webhook","change":"scaled","from":0,"to":2}
+            }
+          ]
         },
         {
           "atUs": 67000000,
           "health": {
-            "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+            "api": {"level":"partial","obstacle":{"kind":"webhook"}},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"policy-webhook","level":"down"}]
           },
-          "events": [{"subject":"outcome/Deployment/policy/policy-webhook","rank":2,"text":"Deployment policy/policy-webhook can’t create pods: FailedCreate."}]
+          "events": [
+            {
+              "subject": "outcome/Deployment/policy/policy-webhook",
+              "rank": 2,
+              "text": "Deployment policy/policy-webhook can’t create pods: FailedCreate.",
+              "fact": {"kind":"workload-problem","type":"Deployment","namespace":"policy","name":"policy-webhook","problem":"FailedCreate"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -4508,7 +4554,7 @@ recover:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -5089,7 +5135,7 @@ recover:
         {
           "atUs": 71359999,
           "health": {
-            "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+            "api": {"level":"partial","obstacle":{"kind":"webhook"}},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"policy-webhook","level":"down"}]
           },
@@ -5098,23 +5144,46 @@ recover:
         {
           "atUs": 72000000,
           "health": {
-            "api": {"level":"partial","reason":"an admission webhook isn’t answering"},
+            "api": {"level":"partial","obstacle":{"kind":"webhook"}},
             "app": {"name":"web","isServed":true,"level":"up"},
             "otherApps": [{"name":"policy-webhook","level":"down"}]
           },
           "events": [
-            {"subject":"Deployment/policy/policy-webhook","rank":4,"text":"Deployment policy/policy-webhook is rolling out ReplicaSet policy-webhook-7dd49db7c4."},
+            {
+              "subject": "Deployment/policy/policy-webhook",
+              "rank": 4,
+              "text": "Deployment policy/policy-webhook is rolling out ReplicaSet policy-webhook-7dd49db7c4.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"policy","name":"policy-webhook","change":"rolling-out","replicaSet":"policy-webhook-7dd49db7c4"}
+            },
             {
               "subject": "pod/policy/policy-webhook-5f88fdbcbb-dr6gg",
               "rank": 1,
               "text": "Pod policy/policy-webhook-5f88fdbcbb-dr6gg was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"policy","name":"policy-webhook-5f88fdbcbb-dr6gg","owner":"policy-webhook","replicaSet":"policy-webhook-5f88fdbcbb"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "policy",
+                "name": "policy-webhook-5f88fdbcbb-dr6gg",
+                "count": 1,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "policy-webhook",
+                "replicaSet": "policy-webhook-5f88fdbcbb"
+              }
             },
             {
               "subject": "pod/policy/policy-webhook-5f88fdbcbb-v4m2v",
               "rank": 1,
               "text": "2 pods in policy were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"policy","name":"policy-webhook-5f88fdbcbb-v4m2v","owner":"policy-webhook","replicaSet":"policy-webhook-5f88fdbcbb"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "policy",
+                "name": "policy-webhook-5f88fdbcbb-v4m2v",
+                "count": 2,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "policy-webhook",
+                "replicaSet": "policy-webhook-5f88fdbcbb"
+              }
             }
           ]
         },
@@ -5126,16 +5195,43 @@ recover:
               "subject": "pod/policy/policy-webhook-5f88fdbcbb-v4m2v",
               "rank": 2,
               "text": "Pod policy/policy-webhook-5f88fdbcbb-v4m2v was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"policy","name":"policy-webhook-5f88fdbcbb-v4m2v","owner":"policy-webhook","replicaSet":"policy-webhook-5f88fdbcbb"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "policy",
+                "name": "policy-webhook-5f88fdbcbb-v4m2v",
+                "count": 1,
+                "change": "deleted",
+                "owner": "policy-webhook",
+                "replicaSet": "policy-webhook-5f88fdbcbb"
+              }
             },
             {
               "subject": "pod/policy/policy-webhook-7dd49db7c4-m8ld8",
               "rank": 1,
               "text": "Pod policy/policy-webhook-7dd49db7c4-m8ld8 was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"policy","name":"policy-webhook-7dd49db7c4-m8ld8","owner":"policy-webhook","replicaSet":"policy-webhook-7dd49db7c4"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "policy",
+                "name": "policy-webhook-7dd49db7c4-m8ld8",
+                "count": 1,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "policy-webhook",
+                "replicaSet": "policy-webhook-7dd49db7c4"
+              }
             },
-            {"subject":"ready/Deployment/policy/policy-webhook","rank":1,"text":"Deployment policy/policy-webhook has 2 of 2 pods ready."},
-            {"subject":"service/policy/policy-webhook","rank":1,"text":"Service policy/policy-webhook has 2 ready endpoints."}
+            {
+              "subject": "ready/Deployment/policy/policy-webhook",
+              "rank": 1,
+              "text": "Deployment policy/policy-webhook has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"policy","name":"policy-webhook","ready":2,"desired":2}
+            },
+            {
+              "subject": "service/policy/policy-webhook",
+              "rank": 1,
+              "text": "Service policy/policy-webhook has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"policy","name":"policy-webhook","change":"endpoints","ready":2}
+            }
           ]
         },
         {
@@ -5146,9 +5242,22 @@ recover:
               "subject": "pod/policy/policy-webhook-5f88fdbcbb-dr6gg",
               "rank": 2,
               "text": "Pod policy/policy-webhook-5f88fdbcbb-dr6gg was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"policy","name":"policy-webhook-5f88fdbcbb-dr6gg","owner":"policy-webhook","replicaSet":"policy-webhook-5f88fdbcbb"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "policy",
+                "name": "policy-webhook-5f88fdbcbb-dr6gg",
+                "count": 1,
+                "change": "deleted",
+                "owner": "policy-webhook",
+                "replicaSet": "policy-webhook-5f88fdbcbb"
+              }
             },
-            {"subject":"service/policy/policy-webhook","rank":0,"text":"Service policy/policy-webhook has 2 ready endpoints."}
+            {
+              "subject": "service/policy/policy-webhook",
+              "rank": 0,
+              "text": "Service policy/policy-webhook has 2 ready endpoints.",
+              "fact": {"kind":"service","namespace":"policy","name":"policy-webhook","change":"endpoints","ready":2}
+            }
           ]
         },
         {
@@ -5475,7 +5584,7 @@ aggregate:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -6100,17 +6209,29 @@ aggregate:
           "atUs": 78220371,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"policy-webhook","level":"up"}]},
           "events": [
-            {"subject":"Deployment/kube-system/metrics-server","rank":4,"text":"Deployment kube-system/metrics-server was created."},
-            {"subject":"service/kube-system/metrics-server","rank":4,"text":"Service kube-system/metrics-server was created with ClusterIP 10.106.229.40."},
+            {
+              "subject": "Deployment/kube-system/metrics-server",
+              "rank": 4,
+              "text": "Deployment kube-system/metrics-server was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"kube-system","name":"metrics-server","change":"created"}
+            },
+            {
+              "subject": "service/kube-system/metrics-server",
+              "rank": 4,
+              "text": "Service kube-system/metrics-server was created with ClusterIP 10.106.229.40.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"metrics-server","change":"created","clusterIP":"10.106.229.40"}
+            },
             {
               "subject": "pod/kube-system/metrics-server-7dd4d68669-69d5g",
               "rank": 1,
               "text": "Pod kube-system/metrics-server-7dd4d68669-69d5g was created and assigned to worker-2.",
-              "pod": {
-                "change": "created",
-                "count": 1,
+              "fact": {
+                "kind": "pod",
                 "namespace": "kube-system",
                 "name": "metrics-server-7dd4d68669-69d5g",
+                "count": 1,
+                "change": "created",
+                "node": "worker-2",
                 "owner": "metrics-server",
                 "replicaSet": "metrics-server-7dd4d68669"
               }
@@ -6121,8 +6242,18 @@ aggregate:
           "atUs": 102000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"policy-webhook","level":"up"}]},
           "events": [
-            {"subject":"ready/Deployment/kube-system/metrics-server","rank":1,"text":"Deployment kube-system/metrics-server has 1 of 1 pod ready."},
-            {"subject":"service/kube-system/metrics-server","rank":1,"text":"Service kube-system/metrics-server has 1 ready endpoint."}
+            {
+              "subject": "ready/Deployment/kube-system/metrics-server",
+              "rank": 1,
+              "text": "Deployment kube-system/metrics-server has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"metrics-server","ready":1,"desired":1}
+            },
+            {
+              "subject": "service/kube-system/metrics-server",
+              "rank": 1,
+              "text": "Service kube-system/metrics-server has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"metrics-server","change":"endpoints","ready":1}
+            }
           ]
         }
       ],
@@ -6435,7 +6566,7 @@ discovery:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -7030,7 +7161,14 @@ discovery:
         {
           "atUs": 105067310,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"policy-webhook","level":"up"}]},
-          "events": [{"subject":"Deployment/kube-system/metrics-server","rank":4,"text":"Deployment kube-system/metrics-server was scaled from 1 to 0 replicas."}]
+          "events": [
+            {
+              "subject": "Deployment/kube-system/metrics-server",
+              "rank": 4,
+              "text": "Deployment kube-system/metrics-server was scaled from 1 to 0 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"kube-system","name":"metrics-server","change":"scaled","from":1,"to":0}
+            }
+          ]
         },
         {
           "atUs": 105090169,
@@ -7040,16 +7178,22 @@ discovery:
               "subject": "pod/kube-system/metrics-server-7dd4d68669-69d5g",
               "rank": 2,
               "text": "Pod kube-system/metrics-server-7dd4d68669-69d5g was deleted.",
-              "pod": {
-                "change": "deleted",
-                "count": 1,
+              "fact": {
+                "kind": "pod",
                 "namespace": "kube-system",
                 "name": "metrics-server-7dd4d68669-69d5g",
+                "count": 1,
+                "change": "deleted",
                 "owner": "metrics-server",
                 "replicaSet": "metrics-server-7dd4d68669"
               }
             },
-            {"subject":"service/kube-system/metrics-server","rank":2,"text":"Service kube-system/metrics-server has no ready endpoints."}
+            {
+              "subject": "service/kube-system/metrics-server",
+              "rank": 2,
+              "text": "Service kube-system/metrics-server has no ready endpoints.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"metrics-server","change":"endpoints","ready":0}
+            }
           ]
         }
       ],
@@ -7372,7 +7516,7 @@ available:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -7987,7 +8131,14 @@ available:
         {
           "atUs": 118121820,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"policy-webhook","level":"up"}]},
-          "events": [{"subject":"Deployment/kube-system/metrics-server","rank":4,"text":"Deployment kube-system/metrics-server was scaled from 0 to 1 replica."}]
+          "events": [
+            {
+              "subject": "Deployment/kube-system/metrics-server",
+              "rank": 4,
+              "text": "Deployment kube-system/metrics-server was scaled from 0 to 1 replica.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"kube-system","name":"metrics-server","change":"scaled","from":0,"to":1}
+            }
+          ]
         },
         {
           "atUs": 119000000,
@@ -7997,11 +8148,13 @@ available:
               "subject": "pod/kube-system/metrics-server-7dd4d68669-v4vg7",
               "rank": 1,
               "text": "Pod kube-system/metrics-server-7dd4d68669-v4vg7 was created and assigned to worker-2.",
-              "pod": {
-                "change": "created",
-                "count": 1,
+              "fact": {
+                "kind": "pod",
                 "namespace": "kube-system",
                 "name": "metrics-server-7dd4d68669-v4vg7",
+                "count": 1,
+                "change": "created",
+                "node": "worker-2",
                 "owner": "metrics-server",
                 "replicaSet": "metrics-server-7dd4d68669"
               }
@@ -8012,8 +8165,18 @@ available:
           "atUs": 140000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"},"otherApps":[{"name":"policy-webhook","level":"up"}]},
           "events": [
-            {"subject":"ready/Deployment/kube-system/metrics-server","rank":1,"text":"Deployment kube-system/metrics-server has 1 of 1 pod ready."},
-            {"subject":"service/kube-system/metrics-server","rank":1,"text":"Service kube-system/metrics-server has 1 ready endpoint."}
+            {
+              "subject": "ready/Deployment/kube-system/metrics-server",
+              "rank": 1,
+              "text": "Deployment kube-system/metrics-server has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"kube-system","name":"metrics-server","ready":1,"desired":1}
+            },
+            {
+              "subject": "service/kube-system/metrics-server",
+              "rank": 1,
+              "text": "Service kube-system/metrics-server has 1 ready endpoint.",
+              "fact": {"kind":"service","namespace":"kube-system","name":"metrics-server","change":"endpoints","ready":1}
+            }
           ]
         }
       ],
@@ -8373,7 +8536,7 @@ your-turn:
         {"from":{"host":"cp-1","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"},
         {"from":{"host":"cp-2","name":"etcd"},"to":{"host":"cp-3","name":"etcd"},"status":"ok"}
       ],
-      "etcd": {"members":3,"available":3,"hasQuorum":true},
+      "etcd": {"members":3,"available":3,"needed":2,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

@@ -100,7 +100,7 @@ wish:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -378,7 +378,14 @@ wish:
         {
           "atUs": 26284459,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 27000000,
@@ -388,20 +395,27 @@ wish:
               "subject": "pod/default/shop-679786b6f9-4jclk",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"shop-679786b6f9-4jclk","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-4jclk","count":2,"change":"created","node":"worker-1","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
             {
               "subject": "pod/default/shop-679786b6f9-vjqb2",
               "rank": 1,
               "text": "Pod shop-679786b6f9-vjqb2 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-vjqb2","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-vjqb2","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         },
         {
           "atUs": 28000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":3}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -513,7 +527,7 @@ no-node:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -798,17 +812,38 @@ no-node:
         {
           "atUs": 34291453,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":4,"text":"The kube-scheduler manifest on cp-1 was removed."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "The kube-scheduler manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-scheduler","isPresent":false}
+            }
+          ]
         },
         {
           "atUs": 35000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 stopped."}]
+          "events": [
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 44296872,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"Deployment/default/shop","rank":4,"text":"Deployment shop was scaled from 3 to 4 replicas."}]
+          "events": [
+            {
+              "subject": "Deployment/default/shop",
+              "rank": 4,
+              "text": "Deployment shop was scaled from 3 to 4 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"shop","change":"scaled","from":3,"to":4}
+            }
+          ]
         },
         {
           "atUs": 45000000,
@@ -818,7 +853,7 @@ no-node:
               "subject": "pod/default/shop-679786b6f9-ccfzp",
               "rank": 1,
               "text": "Pod shop-679786b6f9-ccfzp was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-ccfzp","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-ccfzp","count":1,"change":"created","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         }
@@ -934,7 +969,7 @@ unnoticed:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1207,7 +1242,14 @@ unnoticed:
         {
           "atUs": 52301390,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 stopped."}]
+          "events": [
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 stopped.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 62337161,
@@ -1217,9 +1259,14 @@ unnoticed:
               "subject": "pod/default/shop-679786b6f9-4jclk",
               "rank": 2,
               "text": "Pod shop-679786b6f9-4jclk was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"shop-679786b6f9-4jclk","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-4jclk","count":1,"change":"deleted","owner":"shop","replicaSet":"shop-679786b6f9"}
             },
-            {"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 2 of 4 pods ready."}
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 2 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":2,"desired":4}
+            }
           ]
         }
       ],
@@ -1342,7 +1389,7 @@ visitor:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"idle"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1590,7 +1637,7 @@ visitor:
       "programs": []
     },
     "health": {
-      "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
+      "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
       "app": {"name":"shop","isServed":false,"level":"running"}
     },
     "outputs": [
@@ -1660,23 +1707,44 @@ visitor:
         {
           "atUs": 70344885,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was removed."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was removed.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":false}
+            }
+          ]
         },
         {
           "atUs": 71000000,
           "health": {
-            "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"shop","isServed":false,"level":"running"}
           },
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 began shutting down."}]
+          "events": [
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 began shutting down.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"shutting-down"}
+            }
+          ]
         },
         {
           "atUs": 77000000,
           "health": {
-            "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"shop","isServed":false,"level":"running"}
           },
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 down: its API server is stopped."}]
+          "events": [
+            {
+              "subject": "backend/cp-1",
+              "rank": 2,
+              "text": "The load balancer marked cp-1 down: its API server is shutting down.",
+              "fact": {"kind":"backend","host":"cp-1","isUp":false,"backends":1,"backendsUp":0,"cause":"shutting down"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1799,7 +1867,7 @@ back:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2108,7 +2176,7 @@ back:
         {
           "atUs": 93359999,
           "health": {
-            "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"shop","isServed":false,"level":"running"}
           },
           "events": []
@@ -2116,101 +2184,187 @@ back:
         {
           "atUs": 93361412,
           "health": {
-            "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"shop","isServed":false,"level":"running"}
           },
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"kube-controller-manager on cp-1 is starting."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"kube-scheduler on cp-1 is starting."},
-            {"subject":"kube-apiserver on cp-1","rank":4,"text":"The kube-apiserver manifest on cp-1 was restored."},
-            {"subject":"kube-controller-manager on cp-1","rank":4,"text":"The kube-controller-manager manifest on cp-1 was restored."},
-            {"subject":"kube-scheduler on cp-1","rank":4,"text":"The kube-scheduler manifest on cp-1 was restored."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "kube-controller-manager on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"starting"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "kube-scheduler on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"starting"}
+            },
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "The kube-apiserver manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-apiserver","isPresent":true}
+            },
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 4,
+              "text": "The kube-controller-manager manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-controller-manager","isPresent":true}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 4,
+              "text": "The kube-scheduler manifest on cp-1 was restored.",
+              "fact": {"kind":"manifest","host":"cp-1","name":"kube-scheduler","isPresent":true}
+            }
           ]
         },
         {
           "atUs": 95000000,
           "health": {
-            "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"shop","isServed":false,"level":"running"}
           },
           "events": [
-            {"subject":"kube-controller-manager on cp-1","rank":0,"text":"kube-controller-manager on cp-1 is running, but can’t use the API."},
-            {"subject":"kube-scheduler on cp-1","rank":0,"text":"kube-scheduler on cp-1 is running, but can’t use the API."}
+            {
+              "subject": "kube-controller-manager on cp-1",
+              "rank": 0,
+              "text": "kube-controller-manager on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-controller-manager","change":"cut-off"}
+            },
+            {
+              "subject": "kube-scheduler on cp-1",
+              "rank": 0,
+              "text": "kube-scheduler on cp-1 is running, but can’t use the API.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-scheduler","change":"cut-off"}
+            }
           ]
         },
         {
           "atUs": 101000000,
           "health": {
-            "api": {"level":"down","reason":"the API server on cp-1 isn’t running","subject":"cp-1/kube-apiserver"},
-            "app": {"name":"shop","isServed":false,"level":"running"}
-          },
-          "events": [{"subject":"kube-apiserver on cp-1","rank":4,"text":"kube-apiserver on cp-1 is starting."}]
-        },
-        {
-          "atUs": 102000000,
-          "health": {
-            "api": {"level":"down","reason":"the API server hasn’t passed its health checks","subject":"lb/haproxy"},
+            "api": {"level":"down","obstacle":{"kind":"not-running","server":"kube-apiserver","host":"cp-1"},"subject":"cp-1/kube-apiserver"},
             "app": {"name":"shop","isServed":false,"level":"running"}
           },
           "events": [
-            {"subject":"leader/kube-scheduler","rank":2,"text":"kube-scheduler on cp-1 acquired the Lease and is now the leader."},
-            {"subject":"kube-apiserver on cp-1","rank":0,"text":"kube-apiserver on cp-1 is running."}
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 4,
+              "text": "kube-apiserver on cp-1 is starting.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"starting"}
+            }
+          ]
+        },
+        {
+          "atUs": 102000000,
+          "health": {"api":{"level":"down","obstacle":{"kind":"health-checks"},"subject":"lb/haproxy"},"app":{"name":"shop","isServed":false,"level":"running"}},
+          "events": [
+            {
+              "subject": "leader/kube-scheduler",
+              "rank": 2,
+              "text": "kube-scheduler on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-scheduler","hasPeers":false}
+            },
+            {
+              "subject": "kube-apiserver on cp-1",
+              "rank": 0,
+              "text": "kube-apiserver on cp-1 is running.",
+              "fact": {"kind":"component","host":"cp-1","name":"kube-apiserver","change":"running"}
+            }
           ]
         },
         {
           "atUs": 103000000,
-          "health": {
-            "api": {"level":"down","reason":"the API server hasn’t passed its health checks","subject":"lb/haproxy"},
-            "app": {"name":"shop","isServed":false,"level":"running"}
-          },
+          "health": {"api":{"level":"down","obstacle":{"kind":"health-checks"},"subject":"lb/haproxy"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"rules/cp-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on cp-1 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/worker-1/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on worker-1 are stale: kube-proxy can’t reach the API server."},
-            {"subject":"rules/worker-2/default/kubernetes","rank":2,"text":"The rules for Service kubernetes on worker-2 are stale: kube-proxy can’t reach the API server."}
+            {
+              "subject": "rules/cp-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on cp-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"cp-1","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/worker-1/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on worker-1 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-1","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            },
+            {
+              "subject": "rules/worker-2/default/kubernetes",
+              "rank": 2,
+              "text": "The rules for Service kubernetes on worker-2 are stale: kube-proxy can’t reach the API server.",
+              "fact": {"kind":"rules","host":"worker-2","namespace":"default","name":"kubernetes","drift":{"rules":"stale","proxy":"no API"}}
+            }
           ]
         },
         {
           "atUs": 104000000,
-          "health": {
-            "api": {"level":"down","reason":"the API server hasn’t passed its health checks","subject":"lb/haproxy"},
-            "app": {"name":"shop","isServed":false,"level":"running"}
-          },
+          "health": {"api":{"level":"down","obstacle":{"kind":"health-checks"},"subject":"lb/haproxy"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
             {
               "subject": "pod/default/shop-679786b6f9-ccfzp",
               "rank": 1,
               "text": "Pod shop-679786b6f9-ccfzp was assigned to worker-1.",
-              "pod": {"change":"assigned","count":1,"namespace":"default","name":"shop-679786b6f9-ccfzp","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "shop-679786b6f9-ccfzp",
+                "count": 1,
+                "change": "assigned",
+                "node": "worker-1",
+                "owner": "shop",
+                "replicaSet": "shop-679786b6f9"
+              }
             }
           ]
         },
         {
           "atUs": 107000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up."}]
+          "events": [{"subject":"backend/cp-1","rank":2,"text":"The load balancer marked cp-1 up.","fact":{"kind":"backend","host":"cp-1","isUp":true,"backends":1,"backendsUp":1}}]
         },
         {
           "atUs": 120000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"leader/kube-controller-manager","rank":2,"text":"kube-controller-manager on cp-1 acquired the Lease and is now the leader."},
+            {
+              "subject": "leader/kube-controller-manager",
+              "rank": 2,
+              "text": "kube-controller-manager on cp-1 acquired the Lease and is now the leader.",
+              "fact": {"kind":"leader","host":"cp-1","name":"kube-controller-manager","hasPeers":false}
+            },
             {
               "subject": "pod/default/shop-679786b6f9-pfdmq",
               "rank": 1,
               "text": "Pod shop-679786b6f9-pfdmq was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"shop-679786b6f9-pfdmq","owner":"shop","replicaSet":"shop-679786b6f9"}
+              "fact": {"kind":"pod","namespace":"default","name":"shop-679786b6f9-pfdmq","count":1,"change":"created","node":"worker-2","owner":"shop","replicaSet":"shop-679786b6f9"}
             }
           ]
         },
         {
           "atUs": 131000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":0,"text":"Deployment shop has 3 of 4 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 0,
+              "text": "Deployment shop has 3 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":3,"desired":4}
+            }
+          ]
         },
         {
           "atUs": 135000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/shop","rank":1,"text":"Deployment shop has 4 of 4 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/shop",
+              "rank": 1,
+              "text": "Deployment shop has 4 of 4 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"shop","ready":4,"desired":4}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2322,7 +2476,7 @@ manifest:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2729,7 +2883,14 @@ manifest:
         {
           "atUs": 156376459,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"Deployment/default/blog","rank":4,"text":"Deployment blog was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/blog",
+              "rank": 4,
+              "text": "Deployment blog was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"blog","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 157000000,
@@ -2739,20 +2900,27 @@ manifest:
               "subject": "pod/default/blog-5ddc5cf96d-4slpq",
               "rank": 1,
               "text": "Pod blog-5ddc5cf96d-4slpq was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"blog-5ddc5cf96d-4slpq","owner":"blog","replicaSet":"blog-5ddc5cf96d"}
+              "fact": {"kind":"pod","namespace":"default","name":"blog-5ddc5cf96d-4slpq","count":1,"change":"created","node":"worker-2","owner":"blog","replicaSet":"blog-5ddc5cf96d"}
             },
             {
               "subject": "pod/default/blog-5ddc5cf96d-dfwmc",
               "rank": 1,
               "text": "Pod blog-5ddc5cf96d-dfwmc was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"blog-5ddc5cf96d-dfwmc","owner":"blog","replicaSet":"blog-5ddc5cf96d"}
+              "fact": {"kind":"pod","namespace":"default","name":"blog-5ddc5cf96d-dfwmc","count":1,"change":"created","node":"worker-1","owner":"blog","replicaSet":"blog-5ddc5cf96d"}
             }
           ]
         },
         {
           "atUs": 158000000,
           "health": {"api":{"level":"up"},"app":{"name":"shop","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/blog","rank":1,"text":"Deployment blog has 2 of 2 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/blog",
+              "rank": 1,
+              "text": "Deployment blog has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"blog","ready":2,"desired":2}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2870,7 +3038,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

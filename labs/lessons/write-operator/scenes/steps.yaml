@@ -96,7 +96,7 @@ define:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -341,7 +341,18 @@ define:
       "scene": {"atUs":46370000,"machines":{"2":{"pods":{"1":{"etcd":{"commitIndex":361,"appliedIndex":361,"revision":344}}}}}},
       "entries": [
         {"atUs":46339999,"health":{"api":{"level":"up"}},"events":[]},
-        {"atUs":46361961,"health":{"api":{"level":"up"}},"events":[{"subject":"Website/default/hello","rank":4,"text":"Website hello was created."}]}
+        {
+          "atUs": 46361961,
+          "health": {"api":{"level":"up"}},
+          "events": [
+            {
+              "subject": "Website/default/hello",
+              "rank": 4,
+              "text": "Website hello was created.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"hello","change":"created"}
+            }
+          ]
+        }
       ],
       "inputs": [
         {"atUs":46340000,"input":{"type":"type","terminal":"workstation","text":"kubectl apply -f website-crd.yaml\r"},"isAtPrompt":true},
@@ -457,7 +468,7 @@ create:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -793,34 +804,69 @@ create:
           "atUs": 50370000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"program/operator.ts","rank":4,"text":"Your operator.ts is running."},
-            {"subject":"program/operator.ts","rank":4,"text":"Your operator.ts is stopped."}
+            {"subject":"program/operator.ts","rank":4,"text":"Your operator.ts is running.","fact":{"kind":"program","name":"operator.ts","status":"running"}},
+            {"subject":"program/operator.ts","rank":4,"text":"Your operator.ts is stopped.","fact":{"kind":"program","name":"operator.ts","status":"stopped"}}
           ]
         },
         {
           "atUs": 51000000,
           "health": {"api":{"level":"up"}},
           "events": [
-            {"subject":"program/operator-create.ts","rank":4,"text":"Your operator-create.ts is running."},
-            {"subject":"Deployment/default/hello","rank":4,"text":"Deployment hello was created."},
+            {
+              "subject": "program/operator-create.ts",
+              "rank": 4,
+              "text": "Your operator-create.ts is running.",
+              "fact": {"kind":"program","name":"operator-create.ts","status":"running"}
+            },
+            {
+              "subject": "Deployment/default/hello",
+              "rank": 4,
+              "text": "Deployment hello was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"hello","change":"created"}
+            },
             {
               "subject": "pod/default/hello-69676ff86c-4l7vz",
               "rank": 1,
               "text": "Pod hello-69676ff86c-4l7vz was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"hello-69676ff86c-4l7vz","owner":"hello","replicaSet":"hello-69676ff86c"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "hello-69676ff86c-4l7vz",
+                "count": 1,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "hello",
+                "replicaSet": "hello-69676ff86c"
+              }
             },
             {
               "subject": "pod/default/hello-69676ff86c-x27nk",
               "rank": 1,
               "text": "Pod hello-69676ff86c-x27nk was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"hello-69676ff86c-x27nk","owner":"hello","replicaSet":"hello-69676ff86c"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "hello-69676ff86c-x27nk",
+                "count": 1,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "hello",
+                "replicaSet": "hello-69676ff86c"
+              }
             }
           ]
         },
         {
           "atUs": 52000000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/hello","rank":1,"text":"Deployment hello has 2 of 2 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/hello",
+              "rank": 1,
+              "text": "Deployment hello has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"hello","ready":2,"desired":2}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -942,7 +988,7 @@ own:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1245,48 +1291,84 @@ own:
         {
           "atUs": 67390000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"program/operator-create.ts","rank":4,"text":"Your operator-create.ts is stopped."}]
+          "events": [
+            {
+              "subject": "program/operator-create.ts",
+              "rank": 4,
+              "text": "Your operator-create.ts is stopped.",
+              "fact": {"kind":"program","name":"operator-create.ts","status":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 68000000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"program/operator-own.ts","rank":4,"text":"Your operator-own.ts is running."}]
+          "events": [{"subject":"program/operator-own.ts","rank":4,"text":"Your operator-own.ts is running.","fact":{"kind":"program","name":"operator-own.ts","status":"running"}}]
         },
         {
           "atUs": 70396439,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"Website/default/temp","rank":4,"text":"Website temp was created."}]
+          "events": [
+            {
+              "subject": "Website/default/temp",
+              "rank": 4,
+              "text": "Website temp was created.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"temp","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 71000000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"Deployment/default/temp","rank":4,"text":"Deployment temp was created."},
+            {
+              "subject": "Deployment/default/temp",
+              "rank": 4,
+              "text": "Deployment temp was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"temp","change":"created"}
+            },
             {
               "subject": "pod/default/temp-66cf88d9bf-6hcwj",
               "rank": 1,
               "text": "Pod temp-66cf88d9bf-6hcwj was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"temp-66cf88d9bf-6hcwj","owner":"temp","replicaSet":"temp-66cf88d9bf"}
+              "fact": {"kind":"pod","namespace":"default","name":"temp-66cf88d9bf-6hcwj","count":1,"change":"created","node":"worker-2","owner":"temp","replicaSet":"temp-66cf88d9bf"}
             },
             {
               "subject": "pod/default/temp-66cf88d9bf-bcj4c",
               "rank": 1,
               "text": "Pod temp-66cf88d9bf-bcj4c was created and assigned to worker-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"temp-66cf88d9bf-bcj4c","owner":"temp","replicaSet":"temp-66cf88d9bf"}
+              "fact": {"kind":"pod","namespace":"default","name":"temp-66cf88d9bf-bcj4c","count":1,"change":"created","node":"worker-1","owner":"temp","replicaSet":"temp-66cf88d9bf"}
             }
           ]
         },
         {
           "atUs": 72000000,
           "health": {"api":{"level":"up"},"app":{"name":"temp","isServed":false,"level":"running"},"otherApps":[{"name":"hello","level":"running"}]},
-          "events": [{"subject":"ready/Deployment/default/temp","rank":1,"text":"Deployment temp has 2 of 2 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/temp",
+              "rank": 1,
+              "text": "Deployment temp has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"temp","ready":2,"desired":2}
+            }
+          ]
         },
         {
           "atUs": 75403087,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"Website/default/temp","rank":4,"text":"Website temp is gone from the API."},
-            {"subject":"Deployment/default/temp","rank":4,"text":"Deployment temp is gone from the API."}
+            {
+              "subject": "Website/default/temp",
+              "rank": 4,
+              "text": "Website temp is gone from the API.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"temp","change":"gone"}
+            },
+            {
+              "subject": "Deployment/default/temp",
+              "rank": 4,
+              "text": "Deployment temp is gone from the API.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"temp","change":"gone"}
+            }
           ]
         },
         {
@@ -1297,7 +1379,7 @@ own:
               "subject": "pod/default/temp-66cf88d9bf-6hcwj",
               "rank": 2,
               "text": "2 pods were deleted.",
-              "pod": {"change":"deleted","count":2,"namespace":"default","name":"temp-66cf88d9bf-6hcwj","owner":"temp-66cf88d9bf","replicaSet":"temp-66cf88d9bf"}
+              "fact": {"kind":"pod","namespace":"default","name":"temp-66cf88d9bf-6hcwj","count":2,"change":"deleted","owner":"temp-66cf88d9bf","replicaSet":"temp-66cf88d9bf"}
             }
           ]
         }
@@ -1422,7 +1504,7 @@ status:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1784,30 +1866,58 @@ status:
         {
           "atUs": 80410000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"program/operator-own.ts","rank":4,"text":"Your operator-own.ts is stopped."}]
+          "events": [{"subject":"program/operator-own.ts","rank":4,"text":"Your operator-own.ts is stopped.","fact":{"kind":"program","name":"operator-own.ts","status":"stopped"}}]
         },
         {
           "atUs": 81000000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"program/operator-status.ts","rank":4,"text":"Your operator-status.ts is running."}]
+          "events": [
+            {
+              "subject": "program/operator-status.ts",
+              "rank": 4,
+              "text": "Your operator-status.ts is running.",
+              "fact": {"kind":"program","name":"operator-status.ts","status":"running"}
+            }
+          ]
         },
         {
           "atUs": 84000000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"Deployment/default/hello","rank":4,"text":"Deployment hello was scaled from 2 to 3 replicas."},
+            {
+              "subject": "Deployment/default/hello",
+              "rank": 4,
+              "text": "Deployment hello was scaled from 2 to 3 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"hello","change":"scaled","from":2,"to":3}
+            },
             {
               "subject": "pod/default/hello-849d8b6d95-kw5t7",
               "rank": 1,
               "text": "Pod hello-849d8b6d95-kw5t7 was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"hello-849d8b6d95-kw5t7","owner":"hello","replicaSet":"hello-849d8b6d95"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "hello-849d8b6d95-kw5t7",
+                "count": 1,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "hello",
+                "replicaSet": "hello-849d8b6d95"
+              }
             }
           ]
         },
         {
           "atUs": 85000000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"ready/Deployment/default/hello","rank":1,"text":"Deployment hello has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/hello",
+              "rank": 1,
+              "text": "Deployment hello has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"hello","ready":3,"desired":3}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1932,7 +2042,7 @@ drill:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2296,36 +2406,101 @@ drill:
         {
           "atUs": 114500000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"program/operator.ts","rank":4,"text":"Your operator.ts is stopped."}]
+          "events": [{"subject":"program/operator.ts","rank":4,"text":"Your operator.ts is stopped.","fact":{"kind":"program","name":"operator.ts","status":"stopped"}}]
         },
         {
           "atUs": 115000000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
-          "events": [{"subject":"program/event-operator.ts","rank":4,"text":"Your event-operator.ts is running."}]
+          "events": [
+            {
+              "subject": "program/event-operator.ts",
+              "rank": 4,
+              "text": "Your event-operator.ts is running.",
+              "fact": {"kind":"program","name":"event-operator.ts","status":"running"}
+            }
+          ]
         },
         {
           "atUs": 116000000,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"Website/default/drill-a","rank":4,"text":"Website drill-a was created."},
-            {"subject":"Website/default/drill-b","rank":4,"text":"Website drill-b was created."},
-            {"subject":"Website/default/drill-c","rank":4,"text":"Website drill-c was created."},
-            {"subject":"Website/default/drill-d","rank":4,"text":"Website drill-d was created."},
-            {"subject":"Deployment/default/drill-a","rank":4,"text":"Deployment drill-a was created."},
-            {"subject":"Deployment/default/drill-b","rank":4,"text":"Deployment drill-b was created."},
-            {"subject":"Deployment/default/drill-c","rank":4,"text":"Deployment drill-c was created."},
-            {"subject":"Deployment/default/drill-d","rank":4,"text":"Deployment drill-d was created."},
+            {
+              "subject": "Website/default/drill-a",
+              "rank": 4,
+              "text": "Website drill-a was created.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"drill-a","change":"created"}
+            },
+            {
+              "subject": "Website/default/drill-b",
+              "rank": 4,
+              "text": "Website drill-b was created.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"drill-b","change":"created"}
+            },
+            {
+              "subject": "Website/default/drill-c",
+              "rank": 4,
+              "text": "Website drill-c was created.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"drill-c","change":"created"}
+            },
+            {
+              "subject": "Website/default/drill-d",
+              "rank": 4,
+              "text": "Website drill-d was created.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"drill-d","change":"created"}
+            },
+            {
+              "subject": "Deployment/default/drill-a",
+              "rank": 4,
+              "text": "Deployment drill-a was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-a","change":"created"}
+            },
+            {
+              "subject": "Deployment/default/drill-b",
+              "rank": 4,
+              "text": "Deployment drill-b was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-b","change":"created"}
+            },
+            {
+              "subject": "Deployment/default/drill-c",
+              "rank": 4,
+              "text": "Deployment drill-c was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-c","change":"created"}
+            },
+            {
+              "subject": "Deployment/default/drill-d",
+              "rank": 4,
+              "text": "Deployment drill-d was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-d","change":"created"}
+            },
             {
               "subject": "pod/default/drill-a-58579fc8d4-l6wtj",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"drill-a-58579fc8d4-l6wtj","owner":"drill-a","replicaSet":"drill-a-58579fc8d4"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "drill-a-58579fc8d4-l6wtj",
+                "count": 2,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "drill-a",
+                "replicaSet": "drill-a-58579fc8d4"
+              }
             },
             {
               "subject": "pod/default/drill-b-5c7c4d7fbf-r9vl8",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"drill-b-5c7c4d7fbf-r9vl8","owner":"drill-b","replicaSet":"drill-b-5c7c4d7fbf"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "drill-b-5c7c4d7fbf-r9vl8",
+                "count": 2,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "drill-b",
+                "replicaSet": "drill-b-5c7c4d7fbf"
+              }
             }
           ]
         },
@@ -2337,10 +2512,30 @@ drill:
             "otherApps": [{"name":"drill-b","level":"running"},{"name":"drill-c","level":"running"},{"name":"drill-d","level":"running"},{"name":"hello","level":"running"}]
           },
           "events": [
-            {"subject":"ready/Deployment/default/drill-a","rank":1,"text":"Deployment drill-a has 1 of 1 pod ready."},
-            {"subject":"ready/Deployment/default/drill-b","rank":1,"text":"Deployment drill-b has 1 of 1 pod ready."},
-            {"subject":"ready/Deployment/default/drill-c","rank":1,"text":"Deployment drill-c has 1 of 1 pod ready."},
-            {"subject":"ready/Deployment/default/drill-d","rank":1,"text":"Deployment drill-d has 1 of 1 pod ready."}
+            {
+              "subject": "ready/Deployment/default/drill-a",
+              "rank": 1,
+              "text": "Deployment drill-a has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"drill-a","ready":1,"desired":1}
+            },
+            {
+              "subject": "ready/Deployment/default/drill-b",
+              "rank": 1,
+              "text": "Deployment drill-b has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"drill-b","ready":1,"desired":1}
+            },
+            {
+              "subject": "ready/Deployment/default/drill-c",
+              "rank": 1,
+              "text": "Deployment drill-c has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"drill-c","ready":1,"desired":1}
+            },
+            {
+              "subject": "ready/Deployment/default/drill-d",
+              "rank": 1,
+              "text": "Deployment drill-d has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"drill-d","ready":1,"desired":1}
+            }
           ]
         },
         {
@@ -2351,19 +2546,38 @@ drill:
             "otherApps": [{"name":"drill-c","level":"running"},{"name":"drill-d","level":"running"},{"name":"hello","level":"running"}]
           },
           "events": [
-            {"subject":"Deployment/default/drill-a","rank":4,"text":"Deployment drill-a is gone from the API."},
-            {"subject":"Deployment/default/drill-b","rank":4,"text":"Deployment drill-b was scaled from 1 to 3 replicas."},
+            {
+              "subject": "Deployment/default/drill-a",
+              "rank": 4,
+              "text": "Deployment drill-a is gone from the API.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-a","change":"gone"}
+            },
+            {
+              "subject": "Deployment/default/drill-b",
+              "rank": 4,
+              "text": "Deployment drill-b was scaled from 1 to 3 replicas.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-b","change":"scaled","from":1,"to":3}
+            },
             {
               "subject": "pod/default/drill-a-58579fc8d4-l6wtj",
               "rank": 2,
               "text": "Pod drill-a-58579fc8d4-l6wtj was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"drill-a-58579fc8d4-l6wtj","owner":"drill-a","replicaSet":"drill-a-58579fc8d4"}
+              "fact": {"kind":"pod","namespace":"default","name":"drill-a-58579fc8d4-l6wtj","count":1,"change":"deleted","owner":"drill-a","replicaSet":"drill-a-58579fc8d4"}
             },
             {
               "subject": "pod/default/drill-b-5c7c4d7fbf-j4mpc",
               "rank": 1,
               "text": "2 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":2,"namespace":"default","name":"drill-b-5c7c4d7fbf-j4mpc","owner":"drill-b","replicaSet":"drill-b-5c7c4d7fbf"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "drill-b-5c7c4d7fbf-j4mpc",
+                "count": 2,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "drill-b",
+                "replicaSet": "drill-b-5c7c4d7fbf"
+              }
             }
           ]
         },
@@ -2374,7 +2588,14 @@ drill:
             "app": {"name":"drill-b","isServed":false,"level":"running"},
             "otherApps": [{"name":"drill-c","level":"running"},{"name":"drill-d","level":"running"},{"name":"hello","level":"running"}]
           },
-          "events": [{"subject":"ready/Deployment/default/drill-b","rank":1,"text":"Deployment drill-b has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/drill-b",
+              "rank": 1,
+              "text": "Deployment drill-b has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"drill-b","ready":3,"desired":3}
+            }
+          ]
         },
         {
           "atUs": 136000000,
@@ -2384,8 +2605,18 @@ drill:
             "otherApps": [{"name":"drill-c","level":"running"},{"name":"drill-d","level":"running"},{"name":"hello","level":"running"}]
           },
           "events": [
-            {"subject":"program/event-operator.ts","rank":4,"text":"Your event-operator.ts is stopped."},
-            {"subject":"Website/default/drill-d","rank":4,"text":"Website drill-d is gone from the API."}
+            {
+              "subject": "program/event-operator.ts",
+              "rank": 4,
+              "text": "Your event-operator.ts is stopped.",
+              "fact": {"kind":"program","name":"event-operator.ts","status":"stopped"}
+            },
+            {
+              "subject": "Website/default/drill-d",
+              "rank": 4,
+              "text": "Website drill-d is gone from the API.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"drill-d","change":"gone"}
+            }
           ]
         },
         {
@@ -2396,13 +2627,32 @@ drill:
             "otherApps": [{"name":"drill-c","level":"running"},{"name":"drill-d","level":"running"},{"name":"hello","level":"running"}]
           },
           "events": [
-            {"subject":"program/event-operator.ts","rank":4,"text":"Your event-operator.ts is running."},
-            {"subject":"Deployment/default/drill-a","rank":4,"text":"Deployment drill-a was created."},
+            {
+              "subject": "program/event-operator.ts",
+              "rank": 4,
+              "text": "Your event-operator.ts is running.",
+              "fact": {"kind":"program","name":"event-operator.ts","status":"running"}
+            },
+            {
+              "subject": "Deployment/default/drill-a",
+              "rank": 4,
+              "text": "Deployment drill-a was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-a","change":"created"}
+            },
             {
               "subject": "pod/default/drill-a-58579fc8d4-zm7sv",
               "rank": 1,
               "text": "Pod drill-a-58579fc8d4-zm7sv was created and assigned to worker-2.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"drill-a-58579fc8d4-zm7sv","owner":"drill-a","replicaSet":"drill-a-58579fc8d4"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "drill-a-58579fc8d4-zm7sv",
+                "count": 1,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "drill-a",
+                "replicaSet": "drill-a-58579fc8d4"
+              }
             }
           ]
         },
@@ -2413,24 +2663,66 @@ drill:
             "app": {"name":"drill-b","isServed":false,"level":"running"},
             "otherApps": [{"name":"drill-c","level":"running"},{"name":"drill-d","level":"running"},{"name":"drill-a","level":"running"},{"name":"hello","level":"running"}]
           },
-          "events": [{"subject":"ready/Deployment/default/drill-a","rank":1,"text":"Deployment drill-a has 1 of 1 pod ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/drill-a",
+              "rank": 1,
+              "text": "Deployment drill-a has 1 of 1 pod ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"drill-a","ready":1,"desired":1}
+            }
+          ]
         },
         {
           "atUs": 156718083,
           "health": {"api":{"level":"up"},"app":{"name":"hello","isServed":false,"level":"running"}},
           "events": [
-            {"subject":"Website/default/drill-a","rank":4,"text":"Website drill-a is gone from the API."},
-            {"subject":"Website/default/drill-b","rank":4,"text":"Website drill-b is gone from the API."},
-            {"subject":"Website/default/drill-c","rank":4,"text":"Website drill-c is gone from the API."},
-            {"subject":"Deployment/default/drill-a","rank":4,"text":"Deployment drill-a is gone from the API."},
-            {"subject":"Deployment/default/drill-b","rank":4,"text":"Deployment drill-b is gone from the API."},
-            {"subject":"Deployment/default/drill-c","rank":4,"text":"Deployment drill-c is gone from the API."},
-            {"subject":"Deployment/default/drill-d","rank":4,"text":"Deployment drill-d is gone from the API."},
+            {
+              "subject": "Website/default/drill-a",
+              "rank": 4,
+              "text": "Website drill-a is gone from the API.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"drill-a","change":"gone"}
+            },
+            {
+              "subject": "Website/default/drill-b",
+              "rank": 4,
+              "text": "Website drill-b is gone from the API.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"drill-b","change":"gone"}
+            },
+            {
+              "subject": "Website/default/drill-c",
+              "rank": 4,
+              "text": "Website drill-c is gone from the API.",
+              "fact": {"kind":"workload","type":"Website","namespace":"default","name":"drill-c","change":"gone"}
+            },
+            {
+              "subject": "Deployment/default/drill-a",
+              "rank": 4,
+              "text": "Deployment drill-a is gone from the API.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-a","change":"gone"}
+            },
+            {
+              "subject": "Deployment/default/drill-b",
+              "rank": 4,
+              "text": "Deployment drill-b is gone from the API.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-b","change":"gone"}
+            },
+            {
+              "subject": "Deployment/default/drill-c",
+              "rank": 4,
+              "text": "Deployment drill-c is gone from the API.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-c","change":"gone"}
+            },
+            {
+              "subject": "Deployment/default/drill-d",
+              "rank": 4,
+              "text": "Deployment drill-d is gone from the API.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"drill-d","change":"gone"}
+            },
             {
               "subject": "pod/default/drill-a-58579fc8d4-zm7sv",
               "rank": 2,
               "text": "3 pods were deleted.",
-              "pod": {"change":"deleted","count":3,"namespace":"default","name":"drill-a-58579fc8d4-zm7sv","replicaSet":"drill-a-58579fc8d4"}
+              "fact": {"kind":"pod","namespace":"default","name":"drill-a-58579fc8d4-zm7sv","count":3,"change":"deleted","replicaSet":"drill-a-58579fc8d4"}
             }
           ]
         },
@@ -2442,7 +2734,7 @@ drill:
               "subject": "pod/default/drill-b-5c7c4d7fbf-vjfh6",
               "rank": 2,
               "text": "3 pods were deleted.",
-              "pod": {"change":"deleted","count":3,"namespace":"default","name":"drill-b-5c7c4d7fbf-vjfh6","replicaSet":"drill-b-5c7c4d7fbf"}
+              "fact": {"kind":"pod","namespace":"default","name":"drill-b-5c7c4d7fbf-vjfh6","count":3,"change":"deleted","replicaSet":"drill-b-5c7c4d7fbf"}
             }
           ]
         }
@@ -2557,7 +2849,7 @@ your-turn:
         {"from":{"host":"worker-2","name":"kubelet"},"to":{"host":"worker-2","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-2","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",

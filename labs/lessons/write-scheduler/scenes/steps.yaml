@@ -114,7 +114,7 @@ by-hand:
         {"from":{"host":"worker-3","name":"kubelet"},"to":{"host":"worker-3","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-3","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -414,7 +414,7 @@ by-hand:
               "subject": "pod/default/hello",
               "rank": 1,
               "text": "Pod hello was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"hello"}
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"created"}
             }
           ]
         },
@@ -422,7 +422,12 @@ by-hand:
           "atUs": 27304391,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"pod/default/hello","rank":1,"text":"Pod hello was assigned to worker-3.","pod":{"change":"assigned","count":1,"namespace":"default","name":"hello"}}
+            {
+              "subject": "pod/default/hello",
+              "rank": 1,
+              "text": "Pod hello was assigned to worker-3.",
+              "fact": {"kind":"pod","namespace":"default","name":"hello","count":1,"change":"assigned","node":"worker-3"}
+            }
           ]
         }
       ],
@@ -555,7 +560,7 @@ bind:
         {"from":{"host":"worker-3","name":"kubelet"},"to":{"host":"worker-3","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-3","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -885,19 +890,29 @@ bind:
         {
           "atUs": 31310000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
-          "events": [{"subject":"program/scheduler.ts","rank":4,"text":"Your scheduler.ts is running."}]
+          "events": [{"subject":"program/scheduler.ts","rank":4,"text":"Your scheduler.ts is running.","fact":{"kind":"program","name":"scheduler.ts","status":"running"}}]
         },
         {
           "atUs": 31322622,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"Deployment/default/mine","rank":4,"text":"Deployment mine was created."},
-            {"subject":"Deployment/default/theirs","rank":4,"text":"Deployment theirs was created."},
+            {
+              "subject": "Deployment/default/mine",
+              "rank": 4,
+              "text": "Deployment mine was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"mine","change":"created"}
+            },
+            {
+              "subject": "Deployment/default/theirs",
+              "rank": 4,
+              "text": "Deployment theirs was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"theirs","change":"created"}
+            },
             {
               "subject": "pod/default/mine-8898988-sntvw",
               "rank": 1,
               "text": "Pod mine-8898988-sntvw was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"mine-8898988-sntvw","owner":"mine","replicaSet":"mine-8898988"}
+              "fact": {"kind":"pod","namespace":"default","name":"mine-8898988-sntvw","count":1,"change":"created","owner":"mine","replicaSet":"mine-8898988"}
             }
           ]
         },
@@ -905,18 +920,18 @@ bind:
           "atUs": 31361480,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"program/scheduler.ts","rank":4,"text":"Your scheduler.ts is stopped."},
+            {"subject":"program/scheduler.ts","rank":4,"text":"Your scheduler.ts is stopped.","fact":{"kind":"program","name":"scheduler.ts","status":"stopped"}},
             {
               "subject": "pod/default/mine-8898988-sntvw",
               "rank": 2,
               "text": "Pod mine-8898988-sntvw was deleted.",
-              "pod": {"change":"deleted","count":1,"namespace":"default","name":"mine-8898988-sntvw","owner":"mine","replicaSet":"mine-8898988"}
+              "fact": {"kind":"pod","namespace":"default","name":"mine-8898988-sntvw","count":1,"change":"deleted","owner":"mine","replicaSet":"mine-8898988"}
             },
             {
               "subject": "pod/default/mine-8898988-gs2ql",
               "rank": 1,
               "text": "Pod mine-8898988-gs2ql was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"mine-8898988-gs2ql","owner":"mine","replicaSet":"mine-8898988"}
+              "fact": {"kind":"pod","namespace":"default","name":"mine-8898988-gs2ql","count":1,"change":"created","owner":"mine","replicaSet":"mine-8898988"}
             }
           ]
         },
@@ -924,36 +939,55 @@ bind:
           "atUs": 32000000,
           "health": {"api":{"level":"up"},"app":{"name":"web","isServed":true,"level":"up"}},
           "events": [
-            {"subject":"program/scheduler-bind.ts","rank":4,"text":"Your scheduler-bind.ts is running."},
+            {
+              "subject": "program/scheduler-bind.ts",
+              "rank": 4,
+              "text": "Your scheduler-bind.ts is running.",
+              "fact": {"kind":"program","name":"scheduler-bind.ts","status":"running"}
+            },
             {
               "subject": "pod/default/mine-8898988-gs2ql",
               "rank": 1,
               "text": "Pod mine-8898988-gs2ql was assigned to cp-1.",
-              "pod": {"change":"assigned","count":1,"namespace":"default","name":"mine-8898988-gs2ql","owner":"mine","replicaSet":"mine-8898988"}
+              "fact": {"kind":"pod","namespace":"default","name":"mine-8898988-gs2ql","count":1,"change":"assigned","node":"cp-1","owner":"mine","replicaSet":"mine-8898988"}
             },
             {
               "subject": "pod/default/mine-8898988-vnd5j",
               "rank": 1,
               "text": "Pod mine-8898988-vnd5j was created and assigned to cp-1.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"mine-8898988-vnd5j","owner":"mine","replicaSet":"mine-8898988"}
+              "fact": {"kind":"pod","namespace":"default","name":"mine-8898988-vnd5j","count":1,"change":"created","node":"cp-1","owner":"mine","replicaSet":"mine-8898988"}
             },
             {
               "subject": "pod/default/theirs-6447b89676-r67bs",
               "rank": 1,
               "text": "Pod theirs-6447b89676-r67bs was created, with no node yet.",
-              "pod": {"change":"created","count":1,"namespace":"default","name":"theirs-6447b89676-r67bs","owner":"theirs","replicaSet":"theirs-6447b89676"}
+              "fact": {"kind":"pod","namespace":"default","name":"theirs-6447b89676-r67bs","count":1,"change":"created","owner":"theirs","replicaSet":"theirs-6447b89676"}
             }
           ]
         },
         {
           "atUs": 33000000,
           "health": {"api":{"level":"up"},"app":{"name":"mine","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
-          "events": [{"subject":"ready/Deployment/default/mine","rank":1,"text":"Deployment mine has 2 of 2 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/mine",
+              "rank": 1,
+              "text": "Deployment mine has 2 of 2 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"mine","ready":2,"desired":2}
+            }
+          ]
         },
         {
           "atUs": 42000000,
           "health": {"api":{"level":"up"},"app":{"name":"mine","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
-          "events": [{"subject":"program/scheduler-bind.ts","rank":4,"text":"Your scheduler-bind.ts is stopped."}]
+          "events": [
+            {
+              "subject": "program/scheduler-bind.ts",
+              "rank": 4,
+              "text": "Your scheduler-bind.ts is stopped.",
+              "fact": {"kind":"program","name":"scheduler-bind.ts","status":"stopped"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1100,7 +1134,7 @@ filter:
         {"from":{"host":"worker-3","name":"kubelet"},"to":{"host":"worker-3","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-3","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -1493,49 +1527,107 @@ filter:
         {
           "atUs": 45375478,
           "health": {"api":{"level":"up"},"app":{"name":"mine","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
-          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned."}]
+          "events": [{"subject":"cordon/worker-1","rank":4,"text":"Node worker-1 was cordoned.","fact":{"kind":"cordon","host":"worker-1","isCordoned":true}}]
         },
         {
           "atUs": 45376768,
           "health": {"api":{"level":"up"},"app":{"name":"mine","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
-          "events": [{"subject":"kubelet on worker-2","rank":4,"text":"kubelet on worker-2 stopped."}]
+          "events": [
+            {
+              "subject": "kubelet on worker-2",
+              "rank": 4,
+              "text": "kubelet on worker-2 stopped.",
+              "fact": {"kind":"component","host":"worker-2","name":"kubelet","change":"stopped"}
+            }
+          ]
         },
         {
           "atUs": 95596256,
           "health": {"api":{"level":"up"},"app":{"name":"mine","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
-          "events": [{"subject":"node/worker-2","rank":2,"text":"Node worker-2 is NotReady: its kubelet stopped sending heartbeats.","label":"worker-2 NotReady"}]
+          "events": [
+            {
+              "subject": "node/worker-2",
+              "rank": 2,
+              "text": "Node worker-2 is NotReady: its kubelet stopped sending heartbeats.",
+              "label": "worker-2 NotReady",
+              "fact": {"kind":"node","host":"worker-2","change":"not-ready","isSilent":true}
+            }
+          ]
         },
         {
           "atUs": 95608435,
           "health": {"api":{"level":"up"},"app":{"name":"mine","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
           "events": [
-            {"subject":"Deployment/default/careful","rank":4,"text":"Deployment careful was created."},
-            {"subject":"pod/default/web-2","rank":0,"text":"Pod web-2 was marked not ready."}
+            {
+              "subject": "Deployment/default/careful",
+              "rank": 4,
+              "text": "Deployment careful was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"careful","change":"created"}
+            },
+            {
+              "subject": "pod/default/web-2",
+              "rank": 0,
+              "text": "Pod web-2 was marked not ready.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-2","count":1,"change":"unready"}
+            }
           ]
         },
         {
           "atUs": 96000000,
           "health": {"api":{"level":"up"},"app":{"name":"mine","isServed":false,"level":"running"},"otherApps":[{"name":"web","level":"up"}]},
           "events": [
-            {"subject":"program/scheduler-filter.ts","rank":4,"text":"Your scheduler-filter.ts is running."},
+            {
+              "subject": "program/scheduler-filter.ts",
+              "rank": 4,
+              "text": "Your scheduler-filter.ts is running.",
+              "fact": {"kind":"program","name":"scheduler-filter.ts","status":"running"}
+            },
             {
               "subject": "pod/default/careful-f787b755-fjx4q",
               "rank": 1,
               "text": "3 pods were created and assigned to worker-3.",
-              "pod": {"change":"created","count":3,"namespace":"default","name":"careful-f787b755-fjx4q","owner":"careful","replicaSet":"careful-f787b755"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "careful-f787b755-fjx4q",
+                "count": 3,
+                "change": "created",
+                "node": "worker-3",
+                "owner": "careful",
+                "replicaSet": "careful-f787b755"
+              }
             },
-            {"subject":"pod/default/web-2","rank":1,"text":"Pod web-2 on worker-2 will be evicted in about 5 minutes, with no controller to replace it."}
+            {
+              "subject": "pod/default/web-2",
+              "rank": 1,
+              "text": "Pod web-2 on worker-2 will be evicted in about 5 minutes, with no controller to replace it.",
+              "fact": {"kind":"pod","namespace":"default","name":"web-2","count":1,"change":"eviction-due","node":"worker-2","isBare":true,"seconds":300}
+            }
           ]
         },
         {
           "atUs": 97000000,
           "health": {"api":{"level":"up"},"app":{"name":"careful","isServed":false,"level":"running"},"otherApps":[{"name":"mine","level":"running"},{"name":"web","level":"up"}]},
-          "events": [{"subject":"ready/Deployment/default/careful","rank":1,"text":"Deployment careful has 3 of 3 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/careful",
+              "rank": 1,
+              "text": "Deployment careful has 3 of 3 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"careful","ready":3,"desired":3}
+            }
+          ]
         },
         {
           "atUs": 106000000,
           "health": {"api":{"level":"up"},"app":{"name":"careful","isServed":false,"level":"running"},"otherApps":[{"name":"mine","level":"running"},{"name":"web","level":"up"}]},
-          "events": [{"subject":"program/scheduler-filter.ts","rank":4,"text":"Your scheduler-filter.ts is stopped."}]
+          "events": [
+            {
+              "subject": "program/scheduler-filter.ts",
+              "rank": 4,
+              "text": "Your scheduler-filter.ts is stopped.",
+              "fact": {"kind":"program","name":"scheduler-filter.ts","status":"stopped"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -1690,7 +1782,7 @@ score:
         {"from":{"host":"worker-3","name":"kubelet"},"to":{"host":"worker-3","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-3","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
@@ -2221,24 +2313,54 @@ score:
         {
           "atUs": 149632672,
           "health": {"api":{"level":"up"},"app":{"name":"careful","isServed":false,"level":"running"},"otherApps":[{"name":"mine","level":"running"},{"name":"web","level":"up"}]},
-          "events": [{"subject":"Deployment/default/spread","rank":4,"text":"Deployment spread was created."}]
+          "events": [
+            {
+              "subject": "Deployment/default/spread",
+              "rank": 4,
+              "text": "Deployment spread was created.",
+              "fact": {"kind":"workload","type":"Deployment","namespace":"default","name":"spread","change":"created"}
+            }
+          ]
         },
         {
           "atUs": 150000000,
           "health": {"api":{"level":"up"},"app":{"name":"careful","isServed":false,"level":"running"},"otherApps":[{"name":"mine","level":"running"},{"name":"web","level":"up"}]},
           "events": [
-            {"subject":"program/scheduler-score.ts","rank":4,"text":"Your scheduler-score.ts is running."},
+            {
+              "subject": "program/scheduler-score.ts",
+              "rank": 4,
+              "text": "Your scheduler-score.ts is running.",
+              "fact": {"kind":"program","name":"scheduler-score.ts","status":"running"}
+            },
             {
               "subject": "pod/default/spread-7c48dbccc6-68r8g",
               "rank": 1,
               "text": "5 pods were created and assigned to worker-1.",
-              "pod": {"change":"created","count":5,"namespace":"default","name":"spread-7c48dbccc6-68r8g","owner":"spread","replicaSet":"spread-7c48dbccc6"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "spread-7c48dbccc6-68r8g",
+                "count": 5,
+                "change": "created",
+                "node": "worker-1",
+                "owner": "spread",
+                "replicaSet": "spread-7c48dbccc6"
+              }
             },
             {
               "subject": "pod/default/spread-7c48dbccc6-6p2vg",
               "rank": 1,
               "text": "4 pods were created and assigned to worker-2.",
-              "pod": {"change":"created","count":4,"namespace":"default","name":"spread-7c48dbccc6-6p2vg","owner":"spread","replicaSet":"spread-7c48dbccc6"}
+              "fact": {
+                "kind": "pod",
+                "namespace": "default",
+                "name": "spread-7c48dbccc6-6p2vg",
+                "count": 4,
+                "change": "created",
+                "node": "worker-2",
+                "owner": "spread",
+                "replicaSet": "spread-7c48dbccc6"
+              }
             }
           ]
         },
@@ -2249,7 +2371,14 @@ score:
             "app": {"name":"spread","isServed":false,"level":"running"},
             "otherApps": [{"name":"careful","level":"running"},{"name":"mine","level":"running"},{"name":"web","level":"up"}]
           },
-          "events": [{"subject":"ready/Deployment/default/spread","rank":1,"text":"Deployment spread has 9 of 9 pods ready."}]
+          "events": [
+            {
+              "subject": "ready/Deployment/default/spread",
+              "rank": 1,
+              "text": "Deployment spread has 9 of 9 pods ready.",
+              "fact": {"kind":"ready","type":"Deployment","namespace":"default","name":"spread","ready":9,"desired":9}
+            }
+          ]
         },
         {
           "atUs": 160000000,
@@ -2258,7 +2387,14 @@ score:
             "app": {"name":"spread","isServed":false,"level":"running"},
             "otherApps": [{"name":"careful","level":"running"},{"name":"mine","level":"running"},{"name":"web","level":"up"}]
           },
-          "events": [{"subject":"program/scheduler-score.ts","rank":4,"text":"Your scheduler-score.ts is stopped."}]
+          "events": [
+            {
+              "subject": "program/scheduler-score.ts",
+              "rank": 4,
+              "text": "Your scheduler-score.ts is stopped.",
+              "fact": {"kind":"program","name":"scheduler-score.ts","status":"stopped"}
+            }
+          ]
         }
       ],
       "inputs": [
@@ -2408,7 +2544,7 @@ your-turn:
         {"from":{"host":"worker-3","name":"kubelet"},"to":{"host":"worker-3","name":"containerd"},"status":"ok"},
         {"from":{"host":"cp-1","name":"kube-apiserver"},"to":{"host":"worker-3","name":"kubelet"},"status":"ok"}
       ],
-      "etcd": {"members":1,"available":1,"hasQuorum":true},
+      "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
       "nodes": [
         {
           "name": "cp-1",
