@@ -11,7 +11,7 @@ import {
 } from './common-facts.ts';
 import { isOff, isOn, isUnused, isUsed, someHostOff } from './common-facts.ts';
 import type { Demo, DemoState, Phase } from './demo.ts';
-import { recovering } from './quorum-phases.ts';
+import { recovering, resuming } from './quorum-phases.ts';
 import { deployShop, EMPTY_CLUSTER, podsOf } from './shop.ts';
 import { componentSwitch, move, offThenOn, powerSwitches, stopThenStart } from './switches.ts';
 import type { TrafficView } from './view.ts';
@@ -278,6 +278,7 @@ const outage: Demo = {
       isGoal: true,
     },
     ...recovering(),
+    resuming,
     { asserts: [allHostsOn], text: '**The whole control plane runs on cp-1.**' },
   ],
 };

@@ -2,7 +2,7 @@ import { exactly, none, some } from '../observers/account/facts.ts';
 import { allHostsOn, apiFails, appIsUnsettled, appMayErr, hasStaleRule } from './common-facts.ts';
 import { isUsed, nodeIsReady } from './common-facts.ts';
 import type { Demo, Phase } from './demo.ts';
-import { recovering } from './quorum-phases.ts';
+import { recovering, resuming } from './quorum-phases.ts';
 import { deployShop, podsOf } from './shop.ts';
 import { move, offThenOn, powerSwitches } from './switches.ts';
 
@@ -40,6 +40,7 @@ export const controlPlaneDown: readonly Demo[] = [
         isGoal: true,
       },
       ...recovering(),
+      resuming,
       healthy,
     ],
   },
@@ -116,6 +117,7 @@ export const controlPlaneDown: readonly Demo[] = [
         ],
         text: '**The control plane noticed the dead node**, and took its pod out of rotation.',
       },
+      resuming,
       healthy,
     ],
   },

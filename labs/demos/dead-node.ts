@@ -29,11 +29,16 @@ const isEvicted = some('pod', { app: APPS, node: NODE, isTerminating: true });
 const keepsPod = some('pod', { app: APPS, node: NODE, isTerminating: false });
 const SERVING = { app: APPS, node: 'worker-1', isServing: true };
 
-/** The phases that don't depend on what kind of workload it is. `speed` is the toleration's. */
-function untilEviction(tolerationSeconds: number, speed: number): Phase[] {
+/**
+ * The phases that don't depend on what kind of workload it is.
+ *
+ * @param speed the speed while the toleration runs out
+ * @param users what the workload's users may see, if it has any
+ */
+function untilEviction(tolerationSeconds: number, speed: number, users = [appMayErr]): Phase[] {
   return [
     {
-      asserts: [isOn, appMayErr, anyOf(nodeIsReady(NODE, false), isEvicted)],
+      asserts: [isOn, ...users, anyOf(nodeIsReady(NODE, false), isEvicted)],
       text: '**worker-2 is booting.**',
       speed: 6,
     },
@@ -43,7 +48,7 @@ function untilEviction(tolerationSeconds: number, speed: number): Phase[] {
       text: '**Each kubelet sends a heartbeat every 10 seconds.**',
     },
     {
-      asserts: [isOn, appMayErr, keepsPod],
+      asserts: [isOn, ...users, keepsPod],
       text: '**worker-2 returned in time**, so its pod starts again there, and nothing is replaced.',
     },
     {
@@ -51,12 +56,12 @@ function untilEviction(tolerationSeconds: number, speed: number): Phase[] {
       text: '**worker-2 has no pods now**, because pods don’t move back.',
     },
     {
-      asserts: [isOff, appMayErr, nodeIsReady(NODE, true)],
+      asserts: [isOff, ...users, nodeIsReady(NODE, true)],
       text: '**Its heartbeats have stopped**, but the API still lists worker-2 as Ready.',
       speed: 8,
     },
     {
-      asserts: [isOff, appMayErr, nodeIsReady(NODE, false), keepsPod],
+      asserts: [isOff, ...users, nodeIsReady(NODE, false), keepsPod],
       text: `**worker-2 is NotReady.** Kubernetes waits ${tolerationSeconds} seconds in case it returns.`,
       milestone: 'Node is NotReady',
       speed,
@@ -159,7 +164,7 @@ export const deadNode: readonly Demo[] = [
     experiment: [...common.experiment, move(taint.id, taint.label)],
     draws: { ...common.draws, traffic: ['heartbeat'], podPlaces: 1 },
     phases: [
-      ...untilEviction(300, 60),
+      ...untilEviction(300, 60, []),
       {
         asserts: [isEvicted, isUntainted],
         text: '**db-0 is stuck.** It was evicted, but nothing confirms that it has stopped, so it won’t be replaced.',

@@ -34,6 +34,20 @@ export function recovering(text = '**The control plane is recovering** by itself
   ];
 }
 
+/** For a figure that draws these two. After a reboot, each waits for its own old Lease to expire. */
+export const resuming: Phase = {
+  after: hasSwitchedOn,
+  asserts: [
+    allHostsOn,
+    anyOf(
+      none('component', { name: 'kube-scheduler', role: 'leader' }),
+      none('component', { name: 'kube-controller-manager', role: 'leader' }),
+    ),
+  ],
+  text: '**The API is back**, and the rest of the control plane is starting.',
+  speed: 6,
+};
+
 interface Goals {
   /** Whether it's the goal to have lost quorum like this. */
   readonly lost?: (moves: Moves) => boolean;

@@ -98,8 +98,8 @@ export const requestToPod: readonly Demo[] = [
       },
       {
         after: ({ used }) => used.includes('replace'),
-        asserts: [isWorking, hasBothRules],
-        text: '**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.',
+        asserts: [isWorking, none('rule', { service: 'shop', isLive: false })],
+        text: '**kube-proxy has caught up.** Its rules follow the pods that are ready now.',
       },
       {
         asserts: [isWorking],

@@ -1,7 +1,13 @@
 import { hasQuorum, some } from '../observers/account/facts.ts';
-import { apiFails, apiIsUnsettled, appSeesErrors, hasStaleRule } from './common-facts.ts';
+import {
+  allHostsOn,
+  apiFails,
+  apiIsUnsettled,
+  appSeesErrors,
+  hasStaleRule,
+} from './common-facts.ts';
 import type { Demo, Phase } from './demo.ts';
-import { describeMembers, quorumPhases } from './quorum-phases.ts';
+import { describeMembers, quorumPhases, recovering } from './quorum-phases.ts';
 import { deployShop } from './shop.ts';
 import { offThenOn, zoneSwitches } from './switches.ts';
 
@@ -19,6 +25,7 @@ const stranded: Phase = {
 };
 
 const aftermath: Phase[] = [
+  ...recovering().map((phase) => ({ ...phase, asserts: [...phase.asserts, appSeesErrors] })),
   {
     asserts: [apiIsUnsettled, hasQuorum(true), ...hasLostPod],
     text: (scene) => `**Some requests may fail** during the failover. ${describeMembers(scene)}`,
@@ -28,6 +35,11 @@ const aftermath: Phase[] = [
     asserts: hasLostPod,
     text: '**The API works.** Requests to a lost pod fail until the control plane notices its node.',
     speed: 10,
+  },
+  {
+    asserts: [appSeesErrors, allHostsOn],
+    text: '**The API works.** Requests to a lost pod fail until it has started again.',
+    speed: 4,
   },
 ];
 

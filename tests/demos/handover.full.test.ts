@@ -19,7 +19,7 @@ import { demoFigure } from '../../src/figures/scenes/scenes.ts';
 import { readLink } from '../../src/lab/session/records/lab-link.ts';
 import type { LabRecord } from '../../src/lab/session/records/record-format.ts';
 import { sampled } from '../sampling.ts';
-import { replay, withoutHindsight } from './live-frames.ts';
+import { replay, withoutSpeed } from './live-frames.ts';
 
 interface Point {
   readonly id: string;
@@ -70,7 +70,7 @@ test.each(choose(['front-page, move 3, middle', 'short-toleration, move 1, middl
     expect(run.leadsTo(log)).toBe(true);
     replay(run, log);
     const frame = takeFrame({ id: demo.id, goal: demo.goal, panels: [{ demo }] }, [run]);
-    expect(withoutHindsight(frame).panels[0]).toEqual(withoutHindsight(still.frame).panels[0]);
+    expect(withoutSpeed(frame).panels[0]).toEqual(withoutSpeed(still.frame).panels[0]);
   },
 );
 

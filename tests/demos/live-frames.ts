@@ -8,16 +8,7 @@ export function replay(run: DemoRun, log: DemoLog): void {
   for (const task of run.replay(log)) runPreloaded(task);
 }
 
-/**
- * A recording knows each client's later results, and sets its own pace.
- * tests/site/demos/playback.test.ts checks its verdicts against its dots.
- */
-export function withoutHindsight({ panels, speed: _speed, ...frame }: FigureFrame) {
-  return {
-    ...frame,
-    panels: panels.map(({ health: _health, strip, ...panel }) => ({
-      ...panel,
-      strip: strip && { ...strip, changes: [] },
-    })),
-  };
+/** A recording sets its own pace. */
+export function withoutSpeed({ speed: _speed, ...frame }: FigureFrame): Omit<FigureFrame, 'speed'> {
+  return frame;
 }

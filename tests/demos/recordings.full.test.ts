@@ -16,7 +16,7 @@ import type { ClientRequest } from '../../labs/observers/clients/client-shape.ts
 import { timeOf } from '../../src/demos/draw/layouts.ts';
 import { listStills, Playback } from '../../src/demos/play/playback.ts';
 import { demoFigure } from '../../src/figures/scenes/scenes.ts';
-import { replay, withoutHindsight } from './live-frames.ts';
+import { replay, withoutSpeed } from './live-frames.ts';
 import { Wiretap } from './wiretap.ts';
 
 const isStepped = ({ panels }: Figure): boolean => hasSteps(panels[0]!.demo.draws);
@@ -61,12 +61,12 @@ function expectSameFrames(figure: Figure, playback: Playback, live: readonly Tap
 
     if (first.session.nowUs === timeOf(frame)) {
       const taken = takeFrame(figure, runs);
-      expect(withoutHindsight(frame)).toEqual(withoutHindsight(taken));
+      expect(withoutSpeed(frame)).toEqual(withoutSpeed(taken));
       // A recording may slow down for a sentence.
       expect(frame.speed).toBeLessThanOrEqual(taken.speed);
     } else {
-      const calls = live[0]!.callFrames.map((one) => withoutHindsight(one).panels);
-      expect(calls).toContainEqual(withoutHindsight(frame).panels);
+      const calls = live[0]!.callFrames.map((one) => withoutSpeed(one).panels);
+      expect(calls).toContainEqual(withoutSpeed(frame).panels);
     }
     playback.step(1);
   }
@@ -129,7 +129,7 @@ describe('a recording has the frames of a live run, and only dots that the kerne
         figure,
         live.map(({ run }) => run),
       );
-      const steady = { text, panels: panels.map(({ health }) => ({ health })) };
+      const steady = { text, panels: panels.map(({ verdicts }) => ({ verdicts })) };
       expect(playback.still.frame, 'the last frame stays true').toMatchObject(steady);
     }
 

@@ -5,7 +5,7 @@ figure:
     "experiment": [{"uses":["cp-1"],"label":"Switch off cp-1"},{"uses":["cp-1"],"label":"Switch on cp-1"}],
     "panels": [{"id":"control-plane-off","cluster":"stacked-1-2"}],
     "controls": [{"id":"cp-1","label":"Power of cp-1","isSwitch":true}],
-    "isCyclic": false,
+    "isCyclic": true,
     "clips": [
       {
         "frames": [
@@ -290,9 +290,18 @@ figure:
           {
             "atMs": 3400,
             "patch": {
+              "text": "**The API is back**, and the rest of the control plane is starting.",
+              "speed": 6,
+              "panels": {"0":{"atUs":72130000,"text":"**The API is back**, and the rest of the control plane is starting.","verdicts":{"api":"works"}}}
+            }
+          },
+          {"atMs":5483,"patch":{"panels":{"0":{"atUs":84630000,"components":{"2":{"role":"leader","leaseExpiryUs":null}}}}}},
+          {
+            "atMs": 5567,
+            "patch": {
               "text": "**The control plane and both pods are up.** Each dot is a request.",
               "speed": 1,
-              "panels": {"0":{"atUs":72130000,"text":"**The control plane and both pods are up.** Each dot is a request.","verdicts":{"api":"works"}}}
+              "panels": {"0":{"atUs":85130000,"text":"**The control plane and both pods are up.** Each dot is a request.","components":{"3":{"role":"leader","leaseExpiryUs":null}}}}
             }
           }
         ],
@@ -304,27 +313,36 @@ figure:
           {"atMs":1000,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
           {"atMs":1000,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":1250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
-          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0}
+          {"atMs":1500,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":3483,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3650,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":3983,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4150,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":4483,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4817,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":4983,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":4983,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5483,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0}
         ],
-        "durationMs": 3650,
+        "durationMs": 5817,
         "loop": [
-          {"atMs":250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":1250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":1250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":1250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":2250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":2250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":2250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":3250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":3250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":4250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":4250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":5250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":5250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
+          {"atMs":6250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
           {"atMs":6250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":7250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":7250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
+          {"atMs":8250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":8250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
           {"atMs":9250,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":9250,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
@@ -335,7 +353,7 @@ figure:
         "uses": [{"id":"cp-1","atUs":52630000},{"id":"cp-1","atUs":64630000}],
         "runs": [
           {
-            "endUs": 84130000,
+            "endUs": 97130000,
             "record": [
               {
                 "atUs": 26280000,
@@ -382,7 +400,9 @@ figure:
                   ["etcd-leader#1","cp-1"],
                   ["ip/kube-system/coredns-5f666556b4-bxnx7#1","10.244.0.4"],
                   ["ip/kube-system/coredns-5f666556b4-jcqxw#1","10.244.0.5"],
-                  ["backend-picks/cp-1#1","2/330"]
+                  ["backend-picks/cp-1#1","2/330"],
+                  ["lease/kube-controller-manager#1","cp-1"],
+                  ["lease/kube-scheduler#1","cp-1"]
                 ]
               }
             ],

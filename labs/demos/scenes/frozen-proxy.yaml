@@ -324,14 +324,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**kube-proxy keeps worker-1’s rules up to date**, and the kernel follows them.",
-              "speed": 0.46,
+              "text": "**kube-proxy has caught up.** Its rules follow the pods that are ready now.",
+              "speed": 1,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
                   "atUs": 77680000,
-                  "text": "**kube-proxy keeps worker-1’s rules up to date**, and the kernel follows them.",
+                  "text": "**kube-proxy has caught up.** Its rules follow the pods that are ready now.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true},
@@ -356,17 +356,10 @@ figure:
               ]
             }
           },
-          {
-            "atMs": 2184,
-            "patch": {
-              "text": "**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.",
-              "speed": 1,
-              "panels": {"0":{"atUs":78680000,"text":"**kube-proxy has caught up.** It replaced the stale rule with one for the new pod.","rules":["10.244.2.2","10.244.1.3"]}}
-            }
-          }
+          {"atMs":1000,"patch":{"panels":{"0":{"atUs":78680000,"rules":["10.244.2.2","10.244.1.3"]}}}}
         ],
-        "requests": [{"atMs":2072,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}],
-        "durationMs": 2434,
+        "requests": [{"atMs":950,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0}],
+        "durationMs": 1250,
         "loop": [
           {"atMs":700,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":1700,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.3"],"panel":0},

@@ -310,14 +310,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**`kubectl` fails, and some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
-              "speed": 0.41,
+              "text": "**The control plane is recovering** by itself.",
+              "speed": 4,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
                   "atUs": 82060000,
-                  "text": "**`kubectl` fails, and some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
+                  "text": "**The control plane is recovering** by itself.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true,"zone":"zone-a"},
@@ -357,14 +357,11 @@ figure:
             }
           },
           {
-            "atMs": 610,
-            "patch": {
-              "speed": 1.64,
-              "panels": {"0":{"atUs":82310000,"components":{"5":{"status":"starting"},"6":{"status":"starting"},"7":{"status":"starting"},"8":{"status":"starting"}}}}
-            }
+            "atMs": 63,
+            "patch": {"panels":{"0":{"atUs":82310000,"components":{"5":{"status":"starting"},"6":{"status":"starting"},"7":{"status":"starting"},"8":{"status":"starting"}}}}}
           },
           {
-            "atMs": 1221,
+            "atMs": 313,
             "patch": {
               "panels": {
                 "0": {
@@ -376,7 +373,7 @@ figure:
             }
           },
           {
-            "atMs": 1373,
+            "atMs": 375,
             "patch": {
               "panels": {
                 "0": {"atUs":83560000,"components":{"1":{"problem":null},"2":{"problem":null},"3":{"problem":null},"4":{"problem":null},"6":{"problem":null},"8":{"problem":null}}}
@@ -384,53 +381,33 @@ figure:
             }
           },
           {
-            "atMs": 1679,
+            "atMs": 500,
             "patch": {
               "panels": {
                 "0": {"atUs":84060000,"components":{"5":{"status":"running","problem":"not ready"},"7":{"status":"running","problem":"not ready"}},"backends":{"0":{"checks":1}}}
               }
             }
           },
-          {"atMs":2136,"patch":{"panels":{"0":{"atUs":84810000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":2442,"patch":{"panels":{"0":{"atUs":85310000,"components":{"5":{"problem":null}}}}}},
-          {"atMs":2594,"patch":{"panels":{"0":{"atUs":85560000,"components":{"7":{"problem":null}}}}}},
+          {"atMs":688,"patch":{"panels":{"0":{"atUs":84810000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":813,"patch":{"panels":{"0":{"atUs":85310000,"components":{"5":{"problem":null}}}}}},
+          {"atMs":875,"patch":{"panels":{"0":{"atUs":85560000,"components":{"7":{"problem":null}}}}}},
           {
-            "atMs": 4342,
+            "atMs": 2463,
+            "patch": {"panels":{"0":{"atUs":86310000,"components":{"0":{"problem":null}},"backends":{"0":{"isUp":true,"checks":0},"2":{"checks":1}},"verdicts":{"api":"works"}}}}
+          },
+          {"atMs":2588,"patch":{"panels":{"0":{"atUs":86810000,"backends":{"1":{"isUp":true,"checks":0},"3":{"checks":1}}}}}},
+          {"atMs":2963,"patch":{"panels":{"0":{"atUs":88310000,"backends":{"2":{"isUp":true,"checks":0}}}}}},
+          {
+            "atMs": 3088,
             "patch": {
-              "text": "**`kubectl` works, but some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
-              "speed": 2.95,
-              "panels": {
-                "0": {
-                  "atUs": 86310000,
-                  "text": "**`kubectl` works, but some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
-                  "components": {"0":{"problem":null}},
-                  "backends": {"0":{"isUp":true,"checks":0},"2":{"checks":1}},
-                  "verdicts": {"api":"works"}
-                }
-              }
+              "text": "**The API works.** Requests to a lost pod fail until it has started again.",
+              "panels": {"0":{"atUs":88810000,"text":"**The API works.** Requests to a lost pod fail until it has started again.","backends":{"3":{"isUp":true,"checks":0}}}}
             }
           },
-          {"atMs":4512,"patch":{"panels":{"0":{"atUs":86810000,"backends":{"1":{"isUp":true,"checks":0},"3":{"checks":1}}}}}},
-          {"atMs":5020,"patch":{"panels":{"0":{"atUs":88310000,"backends":{"2":{"isUp":true,"checks":0}}}}}},
-          {"atMs":5190,"patch":{"panels":{"0":{"atUs":88810000,"backends":{"3":{"isUp":true,"checks":0}}}}}},
+          {"atMs":4713,"patch":{"panels":{"0":{"atUs":95310000,"pods":{"1":{"status":"Unknown","isReady":false}}}}}},
+          {"atMs":5150,"patch":{"panels":{"0":{"atUs":97060000,"pods":{"1":{"status":"CreateContainerConfigError"}}}}}},
           {
-            "atMs": 7394,
-            "patch": {
-              "text": "**`kubectl` works, but some of your users see errors.** A pod on worker-2 isn’t listening on target port 80.",
-              "speed": 0.68,
-              "panels": {
-                "0": {
-                  "atUs": 95310000,
-                  "text": "**`kubectl` works, but some of your users see errors.** A pod on worker-2 isn’t listening on target port 80.",
-                  "pods": {"1":{"status":"Unknown","isReady":false}}
-                }
-              }
-            }
-          },
-          {"atMs":9236,"patch":{"speed":1.7,"panels":{"0":{"atUs":96560000}}}},
-          {"atMs":9531,"patch":{"panels":{"0":{"atUs":97060000,"pods":{"1":{"status":"CreateContainerConfigError"}}}}}},
-          {
-            "atMs": 11578,
+            "atMs": 7113,
             "patch": {
               "text": "**All 4 etcd members are up.** A quorum needs 3.",
               "speed": 1,
@@ -446,36 +423,27 @@ figure:
           }
         ],
         "requests": [
-          {"atMs":610,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":610,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":1221,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1221,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":1831,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1831,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
-          {"atMs":2442,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":2442,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":4342,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":4342,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4681,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5020,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":5359,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":5359,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
-          {"atMs":5698,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
-          {"atMs":6038,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6038,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
-          {"atMs":6377,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
-          {"atMs":7055,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":7055,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7394,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":7394,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":8868,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":8868,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":9678,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"connection refused","panel":0},
-          {"atMs":9678,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":10268,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
-          {"atMs":10268,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":63,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":63,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":563,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":563,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
+          {"atMs":813,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":2463,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":2713,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":2713,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":3213,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3463,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},
+          {"atMs":3463,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
+          {"atMs":3713,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3963,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"timed out","panel":0},
+          {"atMs":4463,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":4713,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":4963,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.2"],"panel":0},
+          {"atMs":4963,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5213,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"error":"connection refused","panel":0},
+          {"atMs":5213,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0}
         ],
-        "durationMs": 11828,
+        "durationMs": 7363,
         "loop": [
           {"atMs":500,"kind":"app","hops":["users","worker-1/rules","pod/10.244.5.2"],"panel":0},
           {"atMs":500,"kind":"api","hops":["you","lb/haproxy","cp-4/kube-apiserver","cp-4/etcd"],"panel":0},

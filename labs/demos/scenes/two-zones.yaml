@@ -660,14 +660,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**`kubectl` fails, and some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
-              "speed": 0.39,
+              "text": "**The control plane is recovering** by itself.",
+              "speed": 4,
               "isGoalMet": false,
               "off": [],
               "panels": [
                 {
                   "atUs": 156470000,
-                  "text": "**`kubectl` fails, and some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
+                  "text": "**The control plane is recovering** by itself.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true,"zone":"zone-a"},
@@ -703,14 +703,11 @@ figure:
             }
           },
           {
-            "atMs": 642,
-            "patch": {
-              "speed": 1.56,
-              "panels": {"0":{"atUs":156720000,"components":{"1":{"status":"starting"},"2":{"status":"starting"},"3":{"status":"starting"},"4":{"status":"starting"}}}}
-            }
+            "atMs": 63,
+            "patch": {"panels":{"0":{"atUs":156720000,"components":{"1":{"status":"starting"},"2":{"status":"starting"},"3":{"status":"starting"},"4":{"status":"starting"}}}}}
           },
           {
-            "atMs": 1285,
+            "atMs": 313,
             "patch": {
               "panels": {
                 "0": {
@@ -721,33 +718,27 @@ figure:
               }
             }
           },
-          {"atMs":1766,"patch":{"panels":{"0":{"atUs":158470000,"components":{"1":{"status":"running","problem":"not ready"}},"backends":{"2":{"checks":1}}}}}},
-          {"atMs":1927,"patch":{"panels":{"0":{"atUs":158720000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":2569,"patch":{"panels":{"0":{"atUs":159720000,"components":{"1":{"problem":null}}}}}},
-          {"atMs":2730,"patch":{"panels":{"0":{"atUs":159970000,"components":{"3":{"problem":null}}}}}},
-          {"atMs":2890,"patch":{"panels":{"0":{"atUs":160220000,"backends":{"0":{"checks":1}}}}}},
+          {"atMs":500,"patch":{"panels":{"0":{"atUs":158470000,"components":{"1":{"status":"running","problem":"not ready"}},"backends":{"2":{"checks":1}}}}}},
+          {"atMs":563,"patch":{"panels":{"0":{"atUs":158720000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":813,"patch":{"panels":{"0":{"atUs":159720000,"components":{"1":{"problem":null}}}}}},
+          {"atMs":875,"patch":{"panels":{"0":{"atUs":159970000,"components":{"3":{"problem":null}}}}}},
+          {"atMs":938,"patch":{"panels":{"0":{"atUs":160220000,"backends":{"0":{"checks":1}}}}}},
           {
-            "atMs": 4790,
+            "atMs": 2588,
+            "patch": {"panels":{"0":{"atUs":160470000,"components":{"0":{"problem":null}},"backends":{"2":{"isUp":true,"checks":0}},"verdicts":{"api":"works"}}}}
+          },
+          {"atMs":2713,"patch":{"panels":{"0":{"atUs":160970000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":3026,"patch":{"panels":{"0":{"atUs":162220000,"backends":{"0":{"isUp":true,"checks":0}}}}}},
+          {
+            "atMs": 3213,
             "patch": {
-              "text": "**`kubectl` works, but some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
-              "speed": 4,
-              "panels": {
-                "0": {
-                  "atUs": 160470000,
-                  "text": "**`kubectl` works, but some of your users see errors.** The Service’s rules still point to a pod that’s gone.",
-                  "components": {"0":{"problem":null}},
-                  "backends": {"2":{"isUp":true,"checks":0}},
-                  "verdicts": {"api":"works"}
-                }
-              }
+              "text": "**The API works.** Requests to a lost pod fail until it has started again.",
+              "panels": {"0":{"atUs":162970000,"text":"**The API works.** Requests to a lost pod fail until it has started again.","backends":{"1":{"isUp":true,"checks":0}}}}
             }
           },
-          {"atMs":4915,"patch":{"panels":{"0":{"atUs":160970000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":5227,"patch":{"panels":{"0":{"atUs":162220000,"backends":{"0":{"isUp":true,"checks":0}}}}}},
-          {"atMs":5415,"patch":{"panels":{"0":{"atUs":162970000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
-          {"atMs":6915,"patch":{"panels":{"0":{"atUs":168970000,"pods":{"0":{"status":"Unknown","isReady":false}}}}}},
+          {"atMs":4713,"patch":{"panels":{"0":{"atUs":168970000,"pods":{"0":{"status":"Unknown","isReady":false}}}}}},
           {
-            "atMs": 9165,
+            "atMs": 6963,
             "patch": {
               "text": "**All 3 etcd members are up.** A quorum needs 2.",
               "speed": 1,
@@ -756,35 +747,31 @@ figure:
           }
         ],
         "requests": [
-          {"atMs":963,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":963,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":1606,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1606,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":2248,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":2248,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":2890,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":2890,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":4977,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":4977,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":5477,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5477,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":5727,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":5727,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":5977,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":6227,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":6727,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":6977,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":7227,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":7227,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
-          {"atMs":7477,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
-          {"atMs":7727,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":8227,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":8477,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":8727,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
-          {"atMs":8727,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
-          {"atMs":8977,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":188,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":188,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":438,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":688,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2776,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":2776,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":3276,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":3276,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":3526,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":3526,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":3776,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":4026,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":4526,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":4776,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5026,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":5026,"kind":"app","hops":["users","worker-2/rules","pod/10.244.4.3"],"error":"timed out","panel":0},
+          {"atMs":5276,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0},
+          {"atMs":5526,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":6026,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":6276,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6526,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
+          {"atMs":6526,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},
+          {"atMs":6776,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
-        "durationMs": 9415,
+        "durationMs": 7213,
         "loop": [
           {"atMs":0,"kind":"app","hops":["users","worker-2/rules","pod/10.244.3.4"],"panel":0},
           {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},

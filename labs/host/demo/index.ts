@@ -19,7 +19,7 @@ import type { Parts } from '../parts.ts';
 import type { DemoLog } from '../protocol/demo.ts';
 import type { DemoRecord, DemoUse, PanelFrame } from '../protocol/figure.ts';
 import type { HealthLevel, LevelChange, Mark } from '../protocol/history.ts';
-import type { CommandTrace } from '../protocol/protocol.ts';
+import type { CommandTrace, Scene } from '../protocol/protocol.ts';
 import { Controls } from '../server/controls.ts';
 import { Session } from '../session.ts';
 import { scriptTask } from '../steps/play-script.ts';
@@ -80,6 +80,8 @@ export class DemoRun {
   #switchedUs = 0;
   #firstStep = 0;
   #activeUs = 0;
+  /** A frame reads it several times. */
+  #scene: Scene | undefined;
   #hasFailed = false;
   #phase: Phase | undefined;
   #text = '';
@@ -139,7 +141,7 @@ export class DemoRun {
   get state(): DemoState {
     const { session } = this;
     return {
-      scene: this.#readScene(this.#readState && findEntry(session.cluster).name),
+      scene: this.#scene?.atUs === session.nowUs ? this.#scene : this.#takeScene(),
       off: this.#off,
       used: this.uses.map(({ id }) => id),
       hasFailed: this.#hasFailed,
@@ -281,7 +283,13 @@ export class DemoRun {
     return this.session.cluster.kernel.runTask(this.session.nowUs + us);
   }
 
+  #takeScene(): Scene {
+    this.#scene = this.#readScene(this.#readState && findEntry(this.session.cluster).name);
+    return this.#scene;
+  }
+
   #judge(): void {
+    this.#takeScene();
     const { state } = this;
     const phase = choosePhase(this.demo, state);
     const isWaiting = phase.speed !== undefined && state.seconds * SECOND < WAIT_MAX_US;
