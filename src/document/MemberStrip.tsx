@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks';
 import type { LabSession } from '../lab/session/lab-session.ts';
-import { componentsOf, findHost } from '../diagram/scene/scene-queries.ts';
+import { componentsOf, findHost } from '../../labs/observers/account/components.ts';
 import { useSceneUpdates } from '../lab/session/use-scene-updates.ts';
 import { viewHost } from '../diagram/ring/ring-state.ts';
 

@@ -5,6 +5,7 @@ import { checkClocks } from './clocks.ts';
 import { checkDeterminism } from './determinism.ts';
 import { checkOverviews } from './overviews.ts';
 import { checkNames } from './names.ts';
+import { checkSentences } from './sentences.ts';
 import { checkSingleCopies } from './single-copies.ts';
 import { checkFileLength, checkLineLength } from './sizes.ts';
 import { readSources, root } from './source.ts';
@@ -27,9 +28,27 @@ interface Example {
 
 const lab = 'labs/cluster/kernel/clock.ts';
 const lessonTest = 'labs/lessons/quorum/lesson.test.ts';
+const narration = 'src/lab/narration/model/rule.ts';
 const lines = (count: number): string => 'step();\n'.repeat(count);
 
 const examples: Example[] = [
+  {
+    rule: checkSentences,
+    about: 'the narration reads facts, and not sentences',
+    good: [
+      [narration, "if (about.kind === 'api' && hosts.includes(host)) rest = `${lead}.`;"],
+      [narration, 'function isAside(text: string) { return pattern.test(text); }'],
+      ['src/search/rank.ts', "text.includes('etcd');"],
+    ],
+    bad: [
+      [narration, "lead.startsWith('The API');"],
+      [narration, "event?.text.replace('was', 'were');"],
+      [narration, '/rules/.test(found.lead + found.rest);'],
+      [narration, 'formatTakeover(moment).slice(0, -1);'],
+      [narration, "if (lead === 'No scheduler is active') stop();"],
+      [narration, "subject.split('/');"],
+    ],
+  },
   {
     rule: checkClocks,
     about: 'dates come from the wall clock',

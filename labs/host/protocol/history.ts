@@ -25,6 +25,8 @@ export interface Mark {
   readonly label: string;
   /** In full, for a tooltip and for screen readers. */
   readonly text: string;
+  /** For an action that can't have caused a failure: it only looked, or it undid a fault. */
+  readonly intent?: 'probe' | 'repair';
 }
 
 export interface HistoryReply {

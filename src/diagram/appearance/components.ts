@@ -1,6 +1,10 @@
 import type { ComponentName, ComponentState } from '../../../labs/host/protocol/protocol.ts';
 import type { ClusterIndex } from '../cluster-index.ts';
-import { hasFailingServer, lacksApi } from '../scene/failing-servers.ts';
+import {
+  conditionOf,
+  isCutOff,
+  type Condition,
+} from '../../../labs/observers/account/components.ts';
 import { isProblem, type Appearance } from '../shapes/appearance.ts';
 import type { LineStatus } from '../shapes/shapes.ts';
 import type { TextVariants } from '../shapes/text.ts';
@@ -48,7 +52,7 @@ const NOT_RUNNING: Readonly<Record<Exclude<ComponentState['status'], 'running'>,
 };
 
 /** Labels for the problems that are root causes rather than symptoms of another failure. */
-const FAULTS: Readonly<Record<string, TextVariants>> = {
+const FAULTS: Readonly<Partial<Record<Condition, TextVariants>>> = {
   NOSPACE: ['NOSPACE alarm: database full, new data refused', 'NOSPACE: no new data', 'NOSPACE'],
   'other cluster': ['split off into a separate cluster', 'separate cluster', 'split off'],
   removed: ['removed from the cluster', 'removed'],
@@ -121,32 +125,31 @@ function withQueue(index: ClusterIndex, scheduler: ComponentState, state: State)
 }
 
 function stateOf(index: ClusterIndex, component: ComponentState): State {
-  const { name, problem, role, status } = component;
-  const fault = problem && FAULTS[problem];
+  const { name, role, status } = component;
+  const condition = conditionOf({ ...index.scene, cluster: index.state }, component);
+  const fault = FAULTS[condition];
   // A client whose certificate is rejected still runs, like one that can't reach the API.
-  const isRejected = problem === 'cert expired' && name !== 'kube-apiserver';
+  const isRejected = condition === 'cert expired' && name !== 'kube-apiserver';
   if (fault) return { tone: isRejected ? 'degraded' : 'fault', icon: 'warning', details: [fault] };
-  if (status === 'crashing' && !hasFailingServer(index.state, component))
+  if (status === 'crashing' && !isCutOff(index.state, component))
     return { ...NOT_RUNNING.crashing, tone: 'fault' };
   if (status !== 'running') return NOT_RUNNING[status];
-  if (name === 'etcd') return etcdState(index, component);
+  if (name === 'etcd') return etcdState(index, component, condition);
   if (name === 'haproxy') return balancerState(index, component);
-  if (problem === 'no CNI yet')
-    return { tone: 'pending', icon: 'clock', details: [[problem, 'no CNI']] };
-  if (problem === 'not ready' && !index.state.etcd.hasQuorum)
+  if (condition === 'no CNI yet')
+    return { tone: 'pending', icon: 'clock', details: [[condition, 'no CNI']] };
+  if (condition === 'not ready' && !index.state.etcd.hasQuorum)
     return {
       tone: 'degraded',
       icon: 'warning',
-      details: [['not ready: can’t read or write', 'can’t read or write', problem]],
+      details: [['not ready: can’t read or write', 'can’t read or write', condition]],
     };
-  if (problem) {
-    const wording = problem === 'no runtime' ? [problem, 'no CRI'] : [problem];
+  if (condition !== 'running') {
+    const wording = condition === 'no runtime' ? [condition, 'no CRI'] : [condition];
     return { tone: 'degraded', icon: 'warning', details: [wording] };
   }
   if (name === 'keepalived' && role === 'leader')
     return { tone: 'leader', icon: 'star', details: [['holds the VIP', 'active']] };
-  if (lacksApi(index.state, component))
-    return { tone: 'degraded', icon: 'warning', details: [['no API']] };
   // With a single replica there is no election to show, but it too does no work without its Lease.
   const isAlone = index.components(name).length === 1;
   if (isAlone && role === 'standby' && name !== 'keepalived')
@@ -157,7 +160,11 @@ function stateOf(index: ClusterIndex, component: ComponentState): State {
 }
 
 /** Each standby counts from when it last saw the Lease change, so their countdowns can differ. */
-function standbyState({ scene }: ClusterIndex, { leaseExpiryUs }: ComponentState): State {
+function standbyState(
+  { scene }: ClusterIndex,
+  { isLeaseUnread, leaseExpiryUs }: ComponentState,
+): State {
+  if (isLeaseUnread) return { tone: 'pending', icon: 'clock', details: [['standby']] };
   if (leaseExpiryUs === undefined) return { tone: 'inactive', details: [['standby']] };
   const seconds = Math.ceil((leaseExpiryUs - scene.atUs) / 1_000_000);
   const countdown =
@@ -167,7 +174,7 @@ function standbyState({ scene }: ClusterIndex, { leaseExpiryUs }: ComponentState
   return { tone: 'pending', icon: 'clock', details: [['standby']], countdown };
 }
 
-function etcdState(index: ClusterIndex, { problem, role }: ComponentState): State {
+function etcdState(index: ClusterIndex, { role }: ComponentState, condition: Condition): State {
   const { available, hasQuorum, members, needed } = index.state.etcd;
   const count = `${available} of ${members}`;
   const quorum = members > 1 ? { members, available, needed } : undefined;
@@ -182,7 +189,7 @@ function etcdState(index: ClusterIndex, { problem, role }: ComponentState): Stat
     ],
   ];
   if (!hasQuorum) return { tone: 'fault', icon: 'warning', details: counted('no quorum'), quorum };
-  if (problem) return { tone: 'degraded', icon: 'warning', details: [[problem]] };
+  if (condition !== 'running') return { tone: 'degraded', icon: 'warning', details: [[condition]] };
   if (role === 'learner')
     return { tone: 'pending', icon: 'clock', details: [['learner: no vote yet', 'learner']] };
   if (index.components('etcd').length === 1) return { tone: 'normal', details: [] };

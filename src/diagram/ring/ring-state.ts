@@ -2,7 +2,12 @@
 import type { Scene, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import type { Target } from '../target.ts';
 import { quorumOf } from '../../../labs/observers/account/quorum.ts';
-import { findComponent, linksBetween, raftStateOf } from '../scene/scene-queries.ts';
+import {
+  conditionOf,
+  findComponent,
+  linksBetween,
+  raftStateOf,
+} from '../../../labs/observers/account/components.ts';
 import { WORKSTATION } from './layout.ts';
 
 export type Tone = 'leader' | 'healthy' | 'plain' | 'electing' | 'fault';
@@ -49,9 +54,10 @@ export function viewHost(scene: Scene, { name, isOn, disk }: MachineSnapshot): H
   }
   if (raft.role === 'leader') return { ...host, raft, tone: 'leader', status: 'leader' };
   if (raft.role !== 'follower') return { ...host, raft, tone: 'electing', status: raft.role };
-  return member.problem === undefined
+  const condition = conditionOf(scene, member);
+  return condition === 'running'
     ? { ...host, raft, tone: 'healthy', status: member.role ?? 'follower' }
-    : { ...host, raft, tone: 'electing', status: member.problem };
+    : { ...host, raft, tone: 'electing', status: condition };
 }
 
 /** `etcd-1 leader, term 3`, `etcd-2 follower, term 3, disk full`, `etcd-3 stopped` */

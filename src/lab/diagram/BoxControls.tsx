@@ -1,5 +1,5 @@
 import SwitchShape from '../../diagram/render/SwitchShape.tsx';
-import { findHost } from '../../diagram/scene/scene-queries.ts';
+import { findHost } from '../../../labs/observers/account/components.ts';
 import { centerY } from '../../diagram/shapes/geometry.ts';
 import type { Box } from '../../diagram/shapes/shapes.ts';
 import { BADGE_PADDING } from '../../diagram/shapes/text.ts';

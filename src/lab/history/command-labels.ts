@@ -52,6 +52,7 @@ export function labelCommand(line: string): string {
   return WAITS.test(label) || CHORES.test(label) ? '' : label.slice(0, LETTERS_MAX);
 }
 
-export function isProbe(label: string): boolean {
-  return PROBES.some((pattern) => pattern.test(label));
+export function isProbe(line: string): boolean {
+  const command = labelCommand(line);
+  return PROBES.some((pattern) => pattern.test(command));
 }

@@ -3,7 +3,7 @@ import type { Fault, RecordedInput } from '../../../labs/host/protocol/protocol.
 import { findSetupInputs, parseSetupMark } from '../../../labs/host/protocol/setup-mark.ts';
 import { splitCodeSpans } from '../../ui/code-span.ts';
 import { formatFault } from '../../ui/format-fault.ts';
-import { isRepair, type Mark, type Strip } from '../../ui/strips/strip.ts';
+import type { Mark, Strip } from '../../ui/strips/strip.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { actionsOf, type Action } from '../session/records/actions.ts';
 import { canMention } from '../narration/can-mention.ts';
@@ -94,7 +94,7 @@ function addEvents(
 
 /** A quick restart falls between two samples, so the app's strip may have no gap for it. */
 function isAppRestart({ fact }: HistoryEntry['events'][number]): boolean {
-  return fact?.kind === 'pod' && fact.change === 'restarted' && fact.namespace === 'default';
+  return fact.kind === 'pod' && fact.change === 'restarted' && fact.namespace === 'default';
 }
 
 /**
@@ -102,7 +102,7 @@ function isAppRestart({ fact }: HistoryEntry['events'][number]): boolean {
  * that only looked has no label where a strip changes.
  */
 export function promoteCauses(actions: readonly Mark[], entries: readonly HistoryEntry[]): Mark[] {
-  const changes = actions.filter(({ label }) => label !== '' && !isProbe(label));
+  const changes = actions.filter(({ intent, label }) => label !== '' && intent !== 'probe');
   const causes = new Set<Mark | undefined>();
   const turnsUs: number[] = [];
   for (const [at, { atUs, health }] of entries.entries()) {
@@ -115,13 +115,13 @@ export function promoteCauses(actions: readonly Mark[], entries: readonly Histor
     if (turned.length > 0) turnsUs.push(atUs);
     if (!turned.some((part) => before?.[part]?.level === 'up')) continue;
     const recent = changes.filter((one) => one.atUs <= atUs && one.atUs > atUs - EFFECT_US);
-    const fault = recent.findLast(({ kind, label }) => kind === 'fault' && !isRepair(label));
+    const fault = recent.findLast(({ intent, kind }) => kind === 'fault' && intent !== 'repair');
     causes.add(fault ?? recent.at(-1));
   }
   return actions.map((one) => {
     if (causes.has(one)) return { ...one, kind: 'fault' };
     const isMisleading =
-      isProbe(one.label) && turnsUs.some((atUs) => Math.abs(atUs - one.atUs) < BESIDE_US);
+      one.intent === 'probe' && turnsUs.some((atUs) => Math.abs(atUs - one.atUs) < BESIDE_US);
     return isMisleading ? { ...one, label: '' } : one;
   });
 }
@@ -163,22 +163,25 @@ function markOf(
   const text = isSetup ? 'Set up a step' : plain(name);
   if (input.type === 'fault' && isRedundant(input.fault, atUs, entries))
     return { atUs, text, kind: 'command', label: '' };
-  if (input.type === 'fault') return { atUs, text, kind: 'fault', label: labelFault(input.fault) };
-  return {
-    atUs,
-    text,
-    kind: 'command',
-    label: line === undefined ? 'file saved' : labelCommand(line),
-  };
+  if (input.type === 'fault') {
+    const mark = { atUs, text, kind: 'fault', label: labelFault(input.fault) } as const;
+    return isRepair(input.fault) ? { ...mark, intent: 'repair' } : mark;
+  }
+  if (line === undefined) return { atUs, text, kind: 'command', label: 'file saved' };
+  const mark = { atUs, text, kind: 'command', label: labelCommand(line) } as const;
+  return isProbe(line) ? { ...mark, intent: 'probe' } : mark;
+}
+
+function isRepair(fault: Fault): boolean {
+  if (fault.kind === 'kill') return fault.signal === 'SIGCONT';
+  return ['start', 'power-on', 'zone-on', 'mend', 'repair-disk'].includes(fault.kind);
 }
 
 /** A solution may switch a host that's already on or off. A real switch is an event at once. */
 function isRedundant(fault: Fault, atUs: number, entries: readonly HistoryEntry[]): boolean {
   if (fault.kind !== 'power-off' && fault.kind !== 'power-on') return false;
   const { events = [] } = entries.find((one) => one.atUs === atUs) ?? {};
-  return !events.some(
-    ({ subject }) => subject.startsWith('power/') && subject.split(/[/, ]/).includes(fault.machine),
-  );
+  return !events.some(({ fact }) => fact.kind === 'power' && fact.hosts.includes(fault.machine));
 }
 
 function labelFault(fault: Fault): string {

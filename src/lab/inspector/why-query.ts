@@ -1,5 +1,5 @@
 import type { Scene, WhyQuery } from '../../../labs/host/protocol/protocol.ts';
-import { componentsOf, findHost } from '../../diagram/scene/scene-queries.ts';
+import { componentsOf, findHost } from '../../../labs/observers/account/components.ts';
 import type { Target } from '../../diagram/target.ts';
 import { WHOLE_CLUSTER, type WhyTopic } from '../session/why-state.ts';
 import { componentStatus } from './details/details.ts';
@@ -44,7 +44,7 @@ function askInside(scene: Scene, { host }: { readonly host: string }): WhyQuery 
   if (node?.isCordoned || node?.conditions.length || findHost(scene, host)?.disk?.isFull)
     return { subject: host };
   const failing = componentsOf(scene).filter(
-    (one) => one.host === host && componentStatus(one).isBad,
+    (one) => one.host === host && componentStatus(scene, one).isBad,
   );
   const first = failing.find(({ status }) => status !== 'running') ?? failing[0];
   return { subject: first ? `${host}/${first.name}` : host };

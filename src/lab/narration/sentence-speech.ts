@@ -5,11 +5,8 @@ export const SETTLE_MS = 1_200;
 /** The same for one that was spoken since the reader last acted, as in a crash loop. */
 export const REPEAT_SETTLE_MS = 15_000;
 
-/** Pods that start one after another change a count, but not the meaning until the last one. */
 function meaningOf(sentence: Sentence | undefined): string {
-  return (sentence ? formatSentence(sentence) : '')
-    .replace(/(\d+) of (\d+) (?=pod|replica)/g, (_, some, all) => (some === all ? 'all' : 'some'))
-    .replace(/\d+ pods|This time.*/g, '');
+  return sentence ? (sentence.gist ?? formatSentence(sentence)) : '';
 }
 
 /** Decides when a screen reader hears the sentence. */
@@ -60,7 +57,7 @@ export class SentenceSpeech {
   #settle(): void {
     const sentence = this.#latest!;
     // That all is well is only news if it wasn't.
-    const wasWell = !this.#known || (this.#known.tone === 'good' && !this.#known.subject);
+    const wasWell = !this.#known || (this.#known.tone === 'good' && !this.#known.place);
     this.#known = sentence;
     if (sentence.isIdle && wasWell && this.#lookBackUs === undefined) return;
     this.#heard.add(meaningOf(sentence));

@@ -25,7 +25,7 @@ export function chooseTopic(session: LabSession, sentence?: Sentence): WhyTopic 
   const selection = why.selection.value;
   const client = why.failedClient.value;
   // News about what's selected leaves it the subject.
-  const isSelected = selection && hostOf(sentence?.subject) === hostOf(selection.query.subject);
+  const isSelected = selection && sentence?.place?.host === hostOf(selection.query);
   const topics = {
     selection,
     command: client ? { name: `why ${client} failed`, query: { subject: 'command' } } : undefined,
@@ -34,8 +34,9 @@ export function chooseTopic(session: LabSession, sentence?: Sentence): WhyTopic 
   return why.newest.value.map((candidate) => topics[candidate]).find(Boolean)!;
 }
 
-function hostOf(subject: string | undefined): string | undefined {
-  return subject?.split('/')[0];
+/** A question names a host as `HOST` or `HOST/COMPONENT`. */
+function hostOf({ subject }: WhyTopic['query']): string {
+  return subject.split('/')[0]!;
 }
 
 /** An entry lists its most important event first. */

@@ -1,4 +1,4 @@
-import { isRepair, type Mark } from './strip.ts';
+import type { Mark } from './strip.ts';
 
 /** A generous average at 12 px. */
 const LETTER_PX = 6.3;
@@ -7,6 +7,7 @@ const PADDING_PX = 8;
 const AT_ONCE_US = 3_000_000;
 /** These wait for a timeout, so one that comes right after a fault has an earlier cause. */
 const DELAYED = /(controller|scheduler) leader|NotReady|evict|replacements/;
+const REPAIR = /^(start|unfreeze|repair) | (on|restored|resumed)$/i;
 
 export interface Label {
   readonly text: string;
@@ -99,5 +100,5 @@ function findEffect(
     near.findLast(({ label }) => label.startsWith('quorum')) ??
     near.find(({ atUs }) => atUs >= lastUs);
   // A timeout can run out just after a repair, which didn't cause it.
-  return effect && isRepair(text) && /down|lost/.test(effect.label) ? undefined : effect;
+  return effect && REPAIR.test(text) && /down|lost/.test(effect.label) ? undefined : effect;
 }

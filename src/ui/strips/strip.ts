@@ -29,10 +29,6 @@ export const LEVEL_NAMES: Readonly<Record<StripLevel, string>> = {
   unknown: 'Unknown',
 };
 
-export function isRepair(label: string): boolean {
-  return /^(start|unfreeze|repair) | (on|restored|resumed)$/i.test(label);
-}
-
 export function levelAt({ changes }: Strip, atUs: number): StripLevel | undefined {
   return changes.findLast((change) => change.atUs <= atUs)?.level;
 }

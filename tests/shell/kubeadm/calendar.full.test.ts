@@ -12,7 +12,7 @@ import { stackedTopology, withKubeadm } from '../../../labs/topology/spec.ts';
 import { hostChanges } from '../../../labs/observers/history/events/host-changes.ts';
 import { observeScenes } from '../../../labs/observers/history/whole-scene.ts';
 import { say } from '../../site/lab/narration/say.ts';
-import { componentsOf } from '../../../src/diagram/scene/scene-queries.ts';
+import { componentsOf } from '../../../labs/observers/account/components.ts';
 import { run, wait } from '../../host/records/terminal.ts';
 
 const KUBELET_PEM = '/var/lib/kubelet/pki/kubelet-client-current.pem';

@@ -1,5 +1,5 @@
 import type { Scene, LinkSnapshot } from '../../../../labs/host/protocol/protocol.ts';
-import { findHost, linksBetween } from '../../../diagram/scene/scene-queries.ts';
+import { findHost, linksBetween } from '../../../../labs/observers/account/components.ts';
 import { onHost, WORKSTATION, type Action } from './action.ts';
 
 const DELAY_MS = 100;

@@ -3,9 +3,9 @@ import type {
   ConnectionEnd,
   Scene,
 } from '../../../../labs/host/protocol/protocol.ts';
-import { lacksApi } from '../../../diagram/scene/failing-servers.ts';
+import { findComponent, findHost } from '../../../../labs/observers/account/components.ts';
 import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
-import { findComponent, findHost, findProcess } from '../../../diagram/scene/scene-queries.ts';
+import { findProcess } from '../../../diagram/scene/scene-queries.ts';
 import { kubectl, onHost } from '../actions/action.ts';
 import { componentActions, runModeOf } from '../actions/component-actions.ts';
 import { powerAction } from '../actions/host-actions.ts';
@@ -24,7 +24,7 @@ export function componentDetails(scene: Scene, end: ConnectionEnd): Details | un
   // Load balancers and external etcd members may have no host card, so offer the power action here.
   const offersPower = !machine.isOn || machine.role === 'balancer' || machine.role === 'etcd';
   return {
-    status: lacksApi(scene.cluster, component) ? badValue('no API') : componentStatus(component),
+    status: componentStatus(scene, component),
     summary: COMPONENT_SUMMARIES[end.name],
     facts: [
       fact('Version', component.version),

@@ -4,12 +4,14 @@ import type {
   Scene,
 } from '../../../../labs/host/protocol/protocol.ts';
 import {
-  connectionsOf,
-  connectionStatus,
   findComponent,
   findHost,
-  isSameEnd,
   linksBetween,
+} from '../../../../labs/observers/account/components.ts';
+import {
+  connectionsOf,
+  connectionStatus,
+  isSameEnd,
 } from '../../../diagram/scene/scene-queries.ts';
 import { onHost, type Action } from '../actions/action.ts';
 import { componentActions } from '../actions/component-actions.ts';
@@ -89,7 +91,7 @@ export function connectionFacts(scene: Scene, end: ConnectionEnd): Fact[] {
 function endLink(scene: Scene, end: ConnectionEnd): FactValue {
   const component = findComponent(scene, end);
   return component
-    ? { ...componentLink(component), text: `${end.name} on ${end.host}` }
+    ? { ...componentLink(scene, component), text: `${end.name} on ${end.host}` }
     : hostLink(end.host);
 }
 

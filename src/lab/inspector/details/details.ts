@@ -1,5 +1,6 @@
 import type { LogSource } from '../../../../labs/host/protocol/logs.ts';
-import type { ComponentState, PodState } from '../../../../labs/host/protocol/protocol.ts';
+import type { ComponentState, PodState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { conditionOf } from '../../../../labs/observers/account/components.ts';
 import type { Target } from '../../../diagram/target.ts';
 import { kubectl, type Action } from '../actions/action.ts';
 
@@ -62,18 +63,18 @@ export function hostLink(host: string): FactValue {
   return { text: host, target: { type: 'host', host } };
 }
 
-export function componentStatus({ name, status, role, problem }: ComponentState): FactValue {
-  if (status === 'absent') return problem ? badValue(problem) : { text: 'not set up' };
-  if (status === 'crashing' && problem) return badValue(problem);
-  if (status !== 'running') return badValue(status === 'off' ? 'powered off' : status);
-  if (problem) return badValue(problem);
+export function componentStatus(scene: Scene, component: ComponentState): FactValue {
+  const [{ name, role, status }, condition] = [component, conditionOf(scene, component)];
+  if (status === 'off') return badValue('powered off');
+  if (condition === 'absent') return { text: 'not set up' };
+  if (condition !== 'running') return badValue(condition);
   const isBalancer = name === 'haproxy' || name === 'keepalived';
   return { text: isBalancer && role === 'leader' ? 'active' : (role ?? status) };
 }
 
-export function componentLink(component: ComponentState): FactValue {
+export function componentLink(scene: Scene, component: ComponentState): FactValue {
   const { host, name } = component;
-  const status = componentStatus(component);
+  const status = componentStatus(scene, component);
   const isNotable = component.role === 'leader' || component.status === 'absent';
   const note = status.isBad || isNotable ? status.text : undefined;
   return { ...status, text: name, note, target: { type: 'component', host, name } };

@@ -1,5 +1,9 @@
 import type { NodeState, Scene, MachineSnapshot } from '../../../../labs/host/protocol/protocol.ts';
-import { componentsOf, findHost, linksBetween } from '../../../diagram/scene/scene-queries.ts';
+import {
+  componentsOf,
+  findHost,
+  linksBetween,
+} from '../../../../labs/observers/account/components.ts';
 import { onHost } from '../actions/action.ts';
 import {
   diskActions,
@@ -44,7 +48,7 @@ export function hostDetails(scene: Scene, host: string): Details | undefined {
       fact('In the API', scene.cluster && isNode && apiMismatch(scene, machine, node)),
       ...faultFacts(scene, machine),
       ...(service?.facts.filter(({ label }) => label !== 'Host') ?? []),
-      fact('Components', ...components.map(componentLink)),
+      fact('Components', ...components.map((one) => componentLink(scene, one))),
       fact('Versions', ...components.map(({ name, version }) => version && `${name} ${version}`)),
       ...(node ? nodeFacts(scene, node) : []),
       fact(

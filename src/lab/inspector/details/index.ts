@@ -27,7 +27,7 @@ export function detailsOf(scene: Scene, target: Target): Details | undefined {
     case 'pod':
       return podDetails(scene, target.namespace, target.name);
     case 'pods':
-      return cluster && podGroupDetails(cluster, target.node);
+      return cluster && podGroupDetails(scene, target.node);
     case 'workload':
       return cluster && workloadDetails(cluster, target);
     case 'storage':

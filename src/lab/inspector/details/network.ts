@@ -6,7 +6,7 @@ import type {
   ServiceState,
 } from '../../../../labs/host/protocol/protocol.ts';
 import { compareRules } from '../../../diagram/network/rule-drift.ts';
-import { findComponent } from '../../../diagram/scene/scene-queries.ts';
+import { findComponent } from '../../../../labs/observers/account/components.ts';
 import { formatClock } from '../../../ui/format-clock.ts';
 import { kubectl, onHost, type Action } from '../actions/action.ts';
 import { componentActions } from '../actions/component-actions.ts';
@@ -106,7 +106,7 @@ export function rulesDetails(
         ...missing.map((ip) => ({ ...badValue(ip), note: 'ready, but has no rule' })),
       ),
       fact('DNAT to', ...targets.map(link), targets.length === 0 && 'nothing'),
-      fact('Written by', proxy && componentLink(proxy)),
+      fact('Written by', proxy && componentLink(scene, proxy)),
       fact('Source', {
         text: `EndpointSlices of ${name}`,
         target: { type: 'endpoints', namespace, name },

@@ -6,7 +6,7 @@ import type {
 } from '../../../../labs/host/protocol/protocol.ts';
 import { claimTarget, volumeTarget } from '../../../diagram/appearance/storage.ts';
 import type { Target } from '../../../diagram/target.ts';
-import { findHost } from '../../../diagram/scene/scene-queries.ts';
+import { findHost } from '../../../../labs/observers/account/components.ts';
 import { kubectl } from '../actions/action.ts';
 import { badValue, eventFeed, fact, hostLink, podLink } from './details.ts';
 import type { Details, Fact, FactValue } from './details.ts';

@@ -7,7 +7,7 @@ import type {
 } from '../../../../labs/host/protocol/protocol.ts';
 import { customOwnerOf, workloadAppearance } from '../../../diagram/appearance/workloads.ts';
 import type { Target } from '../../../diagram/target.ts';
-import { findHost } from '../../../diagram/scene/scene-queries.ts';
+import { findHost } from '../../../../labs/observers/account/components.ts';
 import { formatClock } from '../../../ui/format-clock.ts';
 import { isBarePod } from '../../narration/bare-pods.ts';
 import { kubectl, onHost } from '../actions/action.ts';
@@ -110,7 +110,8 @@ function mismatchFacts(
   return [];
 }
 
-export function podGroupDetails(cluster: ClusterState, host: string | undefined): Details {
+export function podGroupDetails(scene: Scene, host: string | undefined): Details {
+  const cluster = scene.cluster!;
   const pods = cluster.pods.filter((pod) => pod.node === host);
   const node = cluster.nodes.find(({ name }) => name === host);
   const isSystem = ({ namespace }: PodState): boolean => namespace === 'kube-system';
@@ -126,7 +127,10 @@ export function podGroupDetails(cluster: ClusterState, host: string | undefined)
       : 'These pods exist in the API, but the scheduler hasn’t assigned them to a node.',
     facts: [
       fact('Node', host && hostLink(host)),
-      fact('Scheduler', ...schedulers.map((one) => ({ ...componentLink(one), text: one.host }))),
+      fact(
+        'Scheduler',
+        ...schedulers.map((one) => ({ ...componentLink(scene, one), text: one.host })),
+      ),
       fact('Pods', ...pods.filter((pod) => !isSystem(pod)).map(podLink)),
       fact('System pods', ...pods.filter(isSystem).map(podLink)),
     ],

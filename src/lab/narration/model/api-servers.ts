@@ -15,7 +15,7 @@ export function* apiServerFaults({ scene, sinceUs = 0 }: Moment): Generator<Sent
   const killed = histories.filter(({ outages }) =>
     outages.some(({ isOutOfMemory, startUs }) => isOutOfMemory && startUs > sinceUs),
   );
-  const tone = 'bad';
+  const [about, tone] = [{ kind: 'load' }, 'bad'] as const;
   if (full.length > 0) {
     const lead = `${formatServers(full, 'is', 'are')} nearly out of memory`;
     const hasMoved = killed.length === 1 && full.every(({ host }) => host !== killed[0]!.host);
@@ -23,7 +23,7 @@ export function* apiServerFaults({ scene, sinceUs = 0 }: Moment): Generator<Sent
     const rest = killed[0]
       ? `${formatServers(killed, 'was', 'were')} OOM-killed${moved}.`
       : 'Expensive requests slow down all the others.';
-    yield { lead, rest, tone };
+    yield { about, lead, rest, tone };
   }
   const isThrottling = histories.some(({ samples }) => samples.at(-1)?.rejected);
   const [level, other] = new Set(
@@ -35,13 +35,20 @@ export function* apiServerFaults({ scene, sinceUs = 0 }: Moment): Generator<Sent
   // The last sample can be seconds old.
   if (isThrottling && apiServers.some(({ load }) => load?.cpu))
     yield {
+      about,
       lead: `${which} are rejected with 429`,
       rest: 'The API servers have memory to spare.',
       tone: 'waiting',
     };
   for (const { state } of apiServers.flatMap(({ apiServices = [] }) => apiServices)) {
     const rest = 'A deleted namespace stays Terminating until it’s back.';
-    if (state === 'unavailable') yield { lead: 'An aggregated API is unavailable', rest, tone };
+    if (state === 'unavailable')
+      yield {
+        about: { kind: 'api-service' },
+        lead: 'An aggregated API is unavailable',
+        rest,
+        tone,
+      };
   }
 }
 

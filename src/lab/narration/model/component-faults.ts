@@ -1,27 +1,35 @@
 /* Components that aren't doing their job, and what the cluster lacks without them. */
 import type { ComponentState } from '../../../../labs/host/protocol/protocol.ts';
-import { hasFailingServer, lacksApi } from '../../../diagram/scene/failing-servers.ts';
-import { componentsOf } from '../../../diagram/scene/scene-queries.ts';
+import {
+  componentsOf,
+  conditionOf,
+  formatCondition,
+  isCutOff,
+  lacksApi,
+  type Condition,
+} from '../../../../labs/observers/account/components.ts';
+import { qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
 import { formatVersions } from './api-servers.ts';
-import { formatWhatWorks } from './outages.ts';
+import { changesTo, factsOf } from './events.ts';
+import { formatFailingApp, formatWhatWorks } from './outages.ts';
 import {
   componentName,
   formatHosts,
+  formatMembers,
   formatPods,
-  formatQuorum,
-  formatStatus,
   formatTakeover,
   formatWorks,
   hasReplicas,
   hostsAre,
+  isApiUp,
   isLive,
+  placeOf,
   podName,
-  qualifiedName,
   replicasOf,
-  subjectOf,
+  toPhrase,
   victimsOf,
 } from './phrases.ts';
-import { isAside, isDrawn, type Moment, type Sentence } from './sentence.ts';
+import { isAside, isDrawn, joinSentences, type Moment, type Sentence } from './sentence.ts';
 
 type Effect = Pick<Sentence, 'rest'> & Partial<Sentence>;
 
@@ -35,6 +43,12 @@ const TAKEOVER_US_MAX = 10_000_000;
 
 /** From likely causes to likely effects. */
 const STATUS_ORDER = ['stopped', 'frozen', 'crashing', 'absent', 'running', 'starting'];
+/** These read well before a list of hosts: `etcd is stopped on cp-1 and cp-2`. */
+const BRIEF: readonly Condition[] = ['stopped', 'frozen', 'starting', 'shutting down'];
+
+export function formatSuccession(successor: string): string {
+  return `${successor} takes over once the old Lease expires.`;
+}
 
 /** A scheduler or a controller manager of which no replica is working. */
 export function* leaderFaults(moment: Moment): Generator<Sentence> {
@@ -47,24 +61,25 @@ export function* leaderFaults(moment: Moment): Generator<Sentence> {
     const broken = all.find((one) => !running.includes(one)) ?? all[0]!;
     const valid = running.filter(({ problem }) => problem !== 'cert expired');
     const standby = valid.find((one) => !lacksApi(scene.cluster, one));
-    let state = formatStatus(broken);
-    if (valid.length > 0) state = standby ? 'isn’t active yet' : 'can’t reach the API';
-    const lead = all.length > 1 ? `No ${noun} is active` : `The ${noun} ${state}`;
+    const condition = conditionOf(scene, valid[0] ?? broken);
+    const state = standby ? 'isn’t active yet' : formatCondition(condition);
+    // Why it can't start follows a colon of its own.
+    const isClause = all.length > 1 || (condition !== 'no image' && condition !== 'config error');
     const fault: Sentence = {
-      lead,
+      about: { kind: 'leaderless', name, replicas: all.length },
+      ...(all.length > 1
+        ? toPhrase(`${noun} is active`, 'No')
+        : toPhrase(`${noun} ${state}`, 'The')),
+      ...(!isClause && { clause: undefined }),
       tone: 'bad',
       onlyBlocksRecovery: true,
-      subject: subjectOf(broken),
+      place: placeOf(broken),
       ...effectOf(moment),
     };
-    const successor = all.length > 1 ? `A standby ${noun}` : 'It';
-    const rest = `${successor} takes over once the old Lease expires.`;
+    const rest = formatSuccession(all.length > 1 ? `A standby ${noun}` : 'It');
     const isFailover = all.length > 1 && !fault.victims;
-    if (
-      standby?.leaseExpiryUs === undefined ||
-      standby.leaseExpiryUs + TAKEOVER_US_MAX < scene.atUs
-    )
-      yield fault;
+    const takeoverUs = (standby?.leaseExpiryUs ?? -Infinity) + TAKEOVER_US_MAX;
+    if (!standby?.isLeaseUnread && takeoverUs < scene.atUs) yield fault;
     else
       waits.push({
         ...fault,
@@ -79,26 +94,30 @@ export function* leaderFaults(moment: Moment): Generator<Sentence> {
 
 /** A component that lost its Lease with the API is only the tail of the recovery. */
 function afterOutage(moment: Moment, name: string, noun: string): Effect | undefined {
-  const { events = [] } = moment;
-  const alarm = events.findLast(({ subject }) => subject === 'alarm');
-  if (alarm?.text.includes('cleared') && !isDrawn(moment, name))
-    return { lead: 'etcd accepts writes again', rest: 'Its NOSPACE alarm was cleared.' };
-  const exit = events.findLast(
-    ({ subject, text }) => subject.startsWith(name) && /exited|stopped/.test(text),
+  if (!isApiUp(moment.scene)) return undefined;
+  const about = { kind: 'recovery' } as const;
+  if (factsOf(moment, 'alarm').at(-1)?.isRaised === false && !isDrawn(moment, name))
+    return { about, lead: 'etcd accepts writes again', rest: 'Its NOSPACE alarm was cleared.' };
+  const exit = factsOf(moment, 'component').findLast(
+    (one) => one.name === name && (one.change === 'exited' || one.change === 'stopped'),
   );
-  const server = events.findLast(({ subject }) => subject.startsWith('kube-apiserver on'));
-  if (!exit?.text.includes('exited') || !server || server.atUs < exit.atUs) return undefined;
+  const server = changesTo(moment, 'kube-apiserver').at(-1);
+  if (exit?.change !== 'exited' || !server || server.atUs < exit.atUs) return undefined;
   return {
+    about,
     lead: 'The API is back',
     rest: `The ${noun} restarted during the outage, and resumes work shortly.`,
   };
 }
 
-function withoutScheduler({ events = [], scene: { cluster } }: Moment): Effect {
-  const latest = events.findLast(
-    ({ pod, subject }) => pod?.change === 'created' || subject.includes('kube-scheduler'),
+function withoutScheduler(moment: Moment): Effect {
+  const { cluster } = moment.scene;
+  const latest = factsOf(moment, 'pod', 'component', 'manifest', 'leader').findLast((one) =>
+    one.kind === 'pod' ? one.change === 'created' : one.name === 'kube-scheduler',
   );
-  const placed = cluster!.pods.find(({ name, owner }) => !owner && name === latest?.pod?.name);
+  const placed = cluster!.pods.find(
+    ({ name, owner }) => !owner && latest?.kind === 'pod' && name === latest.name,
+  );
   const isStopped = cluster!.components.every(
     ({ name, status }) => name !== 'kube-scheduler' || status === 'stopped',
   );
@@ -137,10 +156,11 @@ export function* componentFaults(moment: Moment): Generator<Sentence> {
     .map(({ host }) => host);
   if (removed[0])
     yield {
+      about: { kind: 'removed-member' },
       lead: `${formatHosts(removed)} ${removed[1] ? 'were' : 'was'} removed from the etcd cluster`,
-      rest: `${formatQuorum(scene)}.`,
+      rest: `${formatMembers(scene)}.`,
       tone: 'good',
-      subject: `${removed[0]}/etcd`,
+      place: { host: removed[0], name: 'etcd' },
     };
   // The rest of a removed member's node fails because of that.
   const components = componentsOf(scene).filter(({ host }) => !removed.includes(host));
@@ -150,27 +170,38 @@ export function* componentFaults(moment: Moment): Generator<Sentence> {
     )
     .sort((a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status));
   for (const one of broken) {
-    const state = formatStatus(one);
+    const [{ name }, condition] = [one, conditionOf(scene, one)];
     const alike = broken.filter(
-      (other) => other.name === one.name && formatStatus(other) === state,
+      (other) => other.name === name && conditionOf(scene, other) === condition,
     );
     if (alike[0] !== one) continue;
-    const hosts = formatHosts(alike.map(({ host }) => host));
+    const about = {
+      kind: 'component',
+      name,
+      hosts: alike.map(({ host }) => host),
+      condition,
+    } as const;
+    const [hosts, state] = [formatHosts(about.hosts), formatCondition(condition)];
     const lead =
-      one.name === 'kube-apiserver' && one.problem === 'cert expired'
+      name === 'kube-apiserver' && condition === 'cert expired'
         ? `The API server certificate has expired on ${hosts}`
-        : alike[1] && /^is \w+( down)?$/.test(state)
+        : alike[1] && BRIEF.includes(condition)
           ? `${componentName(one)} ${state} on ${hosts}`
           : `${componentName(one)} on ${hosts} ${state}`;
     yield one.status === 'starting'
-      ? { lead, rest: formatVersions(scene), tone: 'good' }
-      : { lead, tone: 'good', subject: subjectOf(one), ...withoutComponent(moment, one) };
+      ? { about, lead, rest: formatVersions(scene), tone: 'good' }
+      : { about, lead, tone: 'good', place: placeOf(one), ...withoutComponent(moment, one) };
   }
   for (const one of components) {
-    if (one.name !== 'kube-proxy' || one.status !== 'running') continue;
-    if (!hasFailingServer(scene.cluster!, one)) continue;
-    const lead = `kube-proxy on ${one.host} can’t reach the API`;
-    yield { lead, subject: subjectOf(one), ...withoutComponent(moment, one), tone: 'good' };
+    const { host, name, status } = one;
+    if (name !== 'kube-proxy' || status !== 'running' || !isCutOff(scene.cluster, one)) continue;
+    yield {
+      about: { kind: 'component', name, hosts: [host], condition: 'no API' },
+      lead: `kube-proxy on ${host} ${formatCondition('no API')}`,
+      place: placeOf(one),
+      ...withoutComponent(moment, one),
+      tone: 'good',
+    };
   }
 }
 
@@ -180,7 +211,6 @@ function withoutComponent(moment: Moment, { host, name }: ComponentState): Effec
     (one) => one.name === name && one.status === 'running' && !one.problem,
   );
   const leader = peers.find(({ role }) => role === 'leader')?.host;
-  const isUp = scene.health?.api?.level === 'up';
   if (name === 'kube-proxy') {
     const stale = scene.cluster!.services.find(({ expectedRules }) => expectedRules[host]);
     const state = stale?.rules[host] ? 'stale' : 'missing';
@@ -192,15 +222,15 @@ function withoutComponent(moment: Moment, { host, name }: ComponentState): Effec
   if (name === 'containerd')
     return { rest: 'Running containers carry on, but no new one can start.', tone: 'bad' };
   if (name === 'etcd') {
-    const works = `${formatWorks(moment)}: `;
-    return { rest: `${isUp ? works : ''}${formatQuorum(scene)}.` };
+    const works = formatWorks(moment);
+    const members = `${works ? `${works}: ` : ''}${formatMembers(scene)}.`;
+    return { rest: joinSentences(members, formatFailingApp(scene)) };
   }
-  if (name === 'kube-apiserver' && isUp && peers.length > 0) {
+  if (name === 'kube-apiserver' && isApiUp(scene) && peers.length > 0) {
     const takeover = peers.length > 1 && formatTakeover(moment);
     const hosts = formatHosts(peers.map((one) => one.host));
-    return {
-      rest: `The API still works${takeover ? `. ${takeover}` : `: requests go to ${hosts}.`}`,
-    };
+    const works = `The API still works${takeover ? `. ${takeover}` : `: requests go to ${hosts}.`}`;
+    return { rest: joinSentences(works, formatFailingApp(scene)) };
   }
   if (!leader) return { rest: formatWhatWorks(scene) };
   return name.startsWith('kube-')

@@ -1,23 +1,26 @@
 /* A fault's sentence says what's broken. These say what that did to the reader's own work. */
 import type { PodState } from '../../../../labs/host/protocol/protocol.ts';
+import { findComponent } from '../../../../labs/observers/account/components.ts';
+import { formatEvent, qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
 import { formatList } from '../../../ui/format-list.ts';
 import { plural } from '../../../ui/plural.ts';
-import { actionsOf, isAccepted } from './actions.ts';
+import type { About } from './about.ts';
+import { aboutAction, actionsOf, isAccepted } from './actions.ts';
+import { factsOf } from './events.ts';
 import { lastChanges } from './last-change.ts';
+import { findNewerPods, formatHosts, formatStatus, isApiUp, isLive, podName } from './phrases.ts';
 import {
-  findNewerPods,
-  formatHosts,
-  formatStatus,
-  isLive,
-  podName,
-  qualifiedName,
-} from './phrases.ts';
-import { isAside, LAG_US, type Moment, type Sentence } from './sentence.ts';
+  isAside,
+  joinSentences,
+  LAG_US,
+  refine,
+  type Moment,
+  type Refinement,
+  type Sentence,
+} from './sentence.ts';
 import { workloadFaults } from './workload-faults.ts';
 
-type Rule = (moment: Moment, found: Sentence) => Partial<Sentence> | undefined;
-
-const RULES: readonly Rule[] = [
+const RULES: readonly ((moment: Moment, found: Sentence) => Refinement)[] = [
   withoutApi,
   withoutSpace,
   withoutWebhook,
@@ -36,26 +39,25 @@ export function addConsequence(
 ): Sentence {
   for (const rule of moment.scene.cluster ? RULES : []) {
     const change = rule(moment, found);
-    const sentence = { ...found, ...change };
-    if (change && isSafe(sentence) && !isAside(sentence.rest, moment.untaught)) return sentence;
+    const sentence = change && refine(found, change);
+    if (sentence && isSafe(sentence) && !isAside(sentence.rest, moment.untaught)) return sentence;
   }
   return found;
 }
 
-function withoutApi(moment: Moment, { rest }: Sentence): ReturnType<Rule> {
-  const { api, app } = moment.scene.health ?? {};
-  if (api?.level !== 'down' || /down|partial/.test(app?.level ?? '')) return undefined;
-  const restart = moment.events?.findLast(({ subject }) => subject.startsWith('unreported/'));
-  if (restart) return { rest: restart.text };
+function withoutApi(moment: Moment, { rest }: Sentence): Refinement {
+  if (moment.scene.health?.api?.level !== 'down') return undefined;
+  const restart = factsOf(moment, 'unreported-restart').at(-1);
+  if (restart) return { rest: `${formatEvent(restart)}.` };
   const action = actionsOf(moment).at(-1);
   if (action?.subresource === 'log' && !isAccepted(action))
-    return { rest: `\`kubectl logs\` can’t work without it. ${rest}`.trimEnd() };
+    return { rest: joinSentences('`kubectl logs` can’t work without it.', rest) };
   return undefined;
 }
 
-function withoutSpace(moment: Moment): ReturnType<Rule> {
+function withoutSpace(moment: Moment): Refinement {
   if (moment.scene.health?.api?.level !== 'read-only') return undefined;
-  const alarmUs = moment.events?.findLast(({ subject }) => subject === 'alarm')?.atUs ?? 0;
+  const alarmUs = factsOf(moment, 'alarm').at(-1)?.atUs ?? 0;
   const hasDeleted = actionsOf(moment).some(
     (one) => one.atUs > alarmUs && one.request.startsWith('delete ') && isAccepted(one),
   );
@@ -63,29 +65,27 @@ function withoutSpace(moment: Moment): ReturnType<Rule> {
 }
 
 /** The reader deleted only a custom resource, and its Deployment followed. */
-function afterOwnerDeletion(moment: Moment, { tone }: Sentence): ReturnType<Rule> {
-  const { events = [], scene } = moment;
+function afterOwnerDeletion(moment: Moment, { tone }: Sentence): Refinement {
+  const { scene } = moment;
   const action = actionsOf(moment).at(-1);
   if (tone !== 'good' || !action?.request.startsWith('delete ') || !isAccepted(action))
     return undefined;
   const { atUs, name, namespace } = action;
-  const isGone = (kind: string): boolean =>
-    events.some(
-      (one) =>
-        one.atUs >= atUs &&
-        one.subject === `${kind}/${namespace}/${name}` &&
-        one.text.includes('is gone'),
-    );
+  const isGone = (type: string): boolean =>
+    factsOf(moment, 'workload')
+      .filter((one) => one.atUs >= atUs && one.change === 'gone')
+      .some((one) => one.type === type && one.namespace === namespace && one.name === name);
   const kind = scene.cluster!.workloads.find((one) => one.custom && isGone(one.kind))?.kind;
   if (!kind || !isGone('Deployment')) return undefined;
   return {
+    about: aboutAction(action),
     lead: `${kind} ${qualifiedName(action)} was deleted, and its Deployment went with it`,
     rest: `You deleted only the ${kind}.`,
   };
 }
 
-function withoutWebhook({ scene, sinceUs = 0 }: Moment, { lead }: Sentence): ReturnType<Rule> {
-  if (!lead.includes('admission webhook')) return undefined;
+function withoutWebhook({ scene, sinceUs = 0 }: Moment, { about }: Sentence): Refinement {
+  if (about.kind !== 'api' || about.obstacle?.kind !== 'webhook') return undefined;
   const { apiServers = [], workloads } = scene.cluster!;
   const failed = apiServers
     .flatMap(({ webhooks = [] }) => webhooks)
@@ -107,19 +107,18 @@ function withoutWebhook({ scene, sinceUs = 0 }: Moment, { lead }: Sentence): Ret
 }
 
 /** Names it only once the reader has listed them, since finding it may be a task. */
-function withoutApiService({ scene }: Moment, { lead }: Sentence): ReturnType<Rule> {
+function withoutApiService({ scene }: Moment, { about }: Sentence): Refinement {
   const { apiRequest, apiServers = [] } = scene.cluster!;
-  if (!lead.includes('aggregated API') || apiRequest?.request !== 'list apiservices')
-    return undefined;
+  if (about.kind !== 'api-service' || apiRequest?.request !== 'list apiservices') return undefined;
   const broken = apiServers
     .flatMap(({ apiServices = [] }) => apiServices)
     .find(({ state }) => state === 'unavailable');
   return broken && { lead: `APIService ${broken.name} reports ${broken.reason}` };
 }
 
-function withoutEndpoints(moment: Moment, { lead }: Sentence): ReturnType<Rule> {
-  const { events = [], scene, sinceUs = 0 } = moment;
-  if (!lead.endsWith('its Service has no ready endpoints')) return undefined;
+function withoutEndpoints(moment: Moment, { about }: Sentence): Refinement {
+  const { scene, sinceUs = 0 } = moment;
+  if (about.kind !== 'app' || about.obstacle?.kind !== 'no-endpoints') return undefined;
   const { pods, services } = scene.cluster!;
   const service = services.find(({ name }) => name === scene.health?.app?.name);
   const unready = pods.find(
@@ -130,42 +129,53 @@ function withoutEndpoints(moment: Moment, { lead }: Sentence): ReturnType<Rule> 
   // The strips still show an outage that an earlier step left behind.
   const isOld =
     unready.createdUs < sinceUs &&
-    !events.some(({ subject }) => subject === `service/${service!.namespace}/${service!.name}`);
+    !factsOf(moment, 'service').some(
+      ({ name, namespace }) => name === service!.name && namespace === service!.namespace,
+    );
   const [newer] = isOld ? [...workloadFaults(moment), ...lastChanges(moment)] : [];
-  if (newer) return { lead: newer.lead, rest: newer.rest };
+  if (newer) return { about: newer.about, lead: newer.lead, rest: newer.rest };
   const restarts = unready.restarts === 0 ? ', and wasn’t restarted' : '';
   return { rest: `Pod ${podName(unready)} is running but not ready${restarts}.` };
 }
 
-function withStaleRules({ scene, sinceUs = 0 }: Moment, found: Sentence): ReturnType<Rule> {
-  const { components, requests, services } = scene.cluster!;
+function isAboutRules(about: About): boolean {
+  if (about.kind === 'component')
+    return about.name === 'kube-proxy' && about.condition !== 'starting';
+  const obstacle = about.kind === 'app' && about.obstacle?.kind;
+  return obstacle === 'no-rules' || obstacle === 'stale-rule';
+}
+
+function withStaleRules({ scene, sinceUs = 0 }: Moment, { about }: Sentence): Refinement {
+  const { requests, services } = scene.cluster!;
   const failed = requests.findLast(({ atUs, result }) => atUs > sinceUs && result === 'failed');
-  if (!failed || !/rules/.test(found.lead + found.rest)) return undefined;
+  if (!failed || !isAboutRules(about)) return undefined;
   const node = failed.via ?? failed.host;
-  const proxy = components.find(({ host, name }) => host === node && name === 'kube-proxy');
+  const proxy = findComponent(scene, { host: node, name: 'kube-proxy' });
   const service = services.find(({ name, namespace }) => failed.service === `${namespace}/${name}`);
   if (!proxy || proxy.status === 'running' || !failed.target) return undefined;
   if (service?.expectedRules[node]?.includes(failed.target) !== false) return undefined;
   const isLookup = failed.kind === 'lookup';
   const what = isLookup ? 'A DNS lookup' : `A request to ${qualifiedName(service)}`;
   return {
-    lead: `${what} failed on ${node}: its kube-proxy ${formatStatus(proxy)}`,
+    about: { kind: 'stale-rules' },
+    lead: `${what} failed on ${node}: its kube-proxy ${formatStatus(scene, proxy)}`,
     rest: `Its rules still point to old ${isLookup ? 'CoreDNS ' : ''}pod IPs.`,
   };
 }
 
-function afterOutOfService(moment: Moment, { isLeftover }: Sentence): ReturnType<Rule> {
+function afterOutOfService(moment: Moment, { about, isLeftover }: Sentence): Refinement {
   const { nodes, pods } = moment.scene.cluster!;
   const node = nodes.find(({ taints }) => taints.some((one) => one.includes('/out-of-service')));
   const tainted = actionsOf(moment).find(
-    ({ kind, name }) => kind === 'Node' && name === node?.name,
+    (one) => one.kind === 'Node' && one.name === node?.name && isAccepted(one),
   );
-  if (!tainted || !isLeftover) return undefined;
+  if (!tainted || !isLeftover || about.kind === 'app') return undefined;
   const pod = pods.find(
     (one) => one.owner?.kind === 'StatefulSet' && one.isReady && one.createdUs >= tainted.atUs,
   );
   return (
     pod && {
+      about: aboutAction(tainted),
       lead: `The out-of-service taint removed the pods on ${tainted.name}`,
       rest: `The StatefulSet then replaced ${podName(pod)} on ${pod.node}.`,
     }
@@ -173,26 +183,28 @@ function afterOutOfService(moment: Moment, { isLeftover }: Sentence): ReturnType
 }
 
 /** The pods of the workload that last became ready, or of a newer Job, which never does. */
-function findPlaced({ events = [], scene, sinceUs = 0 }: Moment): PodState[] {
-  const last = events.findLast(({ subject }) => /^(ready|node|cordon|power)\//.test(subject));
-  if (last && !last.subject.startsWith('ready/')) return [];
-  const { pods } = scene.cluster!;
-  const subjectOf = ({ namespace, owner }: PodState): string =>
-    `ready/${owner?.kind}/${namespace}/${owner?.name}`;
-  const ready = pods.filter((pod) => isLive(pod) && subjectOf(pod) === last?.subject);
+function findPlaced(moment: Moment): PodState[] {
+  const { scene, sinceUs = 0 } = moment;
+  const last = factsOf(moment, 'ready', 'node', 'cordon', 'power').at(-1);
+  if (last && last.kind !== 'ready') return [];
+  const podsOf = (namespace?: string, kind?: string, name?: string): PodState[] =>
+    scene.cluster!.pods.filter(
+      (pod) => pod.namespace === namespace && pod.owner?.kind === kind && pod.owner?.name === name,
+    );
+  const ready = podsOf(last?.namespace, last?.type, last?.name).filter(isLive);
   const [newest] = findNewerPods(scene, ready);
   if (!newest) return ready;
   const isNewJob = newest.owner?.kind === 'Job' && newest.createdUs > sinceUs - LAG_US;
-  return isNewJob ? pods.filter((pod) => subjectOf(pod) === subjectOf(newest)) : [];
+  return isNewJob ? podsOf(newest.namespace, 'Job', newest.owner!.name) : [];
 }
 
 /** Where the reader's scheduler put the newest workload, and what's special about the nodes. */
-function afterOwnScheduler(moment: Moment): ReturnType<Rule> {
-  const { events = [], scene } = moment;
+function afterOwnScheduler(moment: Moment, { about }: Sentence): Refinement {
+  const { scene } = moment;
   const { nodes, workloads } = scene.cluster!;
-  const hasProgram = events.some(({ subject }) => subject.startsWith('program/'));
+  const hasProgram = factsOf(moment, 'program').length > 0;
   const isOperator = workloads.some(({ custom }) => custom);
-  if (!hasProgram || isOperator || scene.health?.api?.level !== 'up') return undefined;
+  if (!hasProgram || isOperator || !isApiUp(scene) || about.kind === 'app') return undefined;
   const placed = findPlaced(moment);
   if (!placed[0] || !placed.every(({ isReady, status }) => isReady || status === 'Completed'))
     return undefined;
@@ -210,5 +222,6 @@ function afterOwnScheduler(moment: Moment): ReturnType<Rule> {
   if (skipped[0]) rest = `None went to ${skipped.join(' or ')}.`;
   if (tainted)
     rest = `Node ${tainted.name} has a NoSchedule taint, but only schedulers check that.`;
-  return { lead: `${what} ${placed[1] ? 'were' : 'was'} bound to ${hosts}`, rest };
+  const lead = `${what} ${placed[1] ? 'were' : 'was'} bound to ${hosts}`;
+  return { about: { kind: 'placement' }, lead, rest };
 }

@@ -1,11 +1,25 @@
 /* Power, the network and disks, and hosts that aren't set up yet. */
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
+import {
+  componentsOf,
+  linksBetween,
+  raftStateOf,
+} from '../../../../labs/observers/account/components.ts';
+import { formatEvent } from '../../../../labs/observers/account/event-wording.ts';
 import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
-import { componentsOf, linksBetween, raftStateOf } from '../../../diagram/scene/scene-queries.ts';
+import { factsOf } from './events.ts';
 import { describeOperation, formatOperated, operationsOf } from './operations.ts';
-import { formatWhatWorks } from './outages.ts';
-import { formatHosts, formatQuorum, formatTakeover, formatWorks, hostsAre } from './phrases.ts';
-import type { Moment, Sentence } from './sentence.ts';
+import { formatFailingApp, formatWhatWorks } from './outages.ts';
+import {
+  findSuccessor,
+  formatHosts,
+  formatMembers,
+  formatTakeover,
+  formatWorks,
+  hostsAre,
+  isApiBack,
+} from './phrases.ts';
+import { joinSentences, type Moment, type Sentence } from './sentence.ts';
 
 const KUBELET_PORT = 10250;
 
@@ -14,31 +28,34 @@ export function* missingParts(moment: Moment): Generator<Sentence> {
   const components = componentsOf(scene);
   const joining = scene.machines.find(({ isJoining }) => isJoining);
   const rest = 'The diagram fills in as components start.';
-  const tone = 'waiting';
-  if (joining) yield { lead: `kubeadm is setting up ${joining.name}`, rest, tone };
+  const [about, tone] = [{ kind: 'setup' }, 'waiting'] as const;
+  if (joining) yield { about, lead: `kubeadm is setting up ${joining.name}`, rest, tone };
   const lacksNetwork = components.some(({ problem }) => problem === 'no CNI yet');
   const initialized = formatOperated(moment, 'init') && describeOperation(moment);
   if (lacksNetwork && initialized) yield { ...initialized, tone };
   if (lacksNetwork)
     yield {
+      about,
       lead: 'There’s no pod network yet',
       rest: 'Nodes stay NotReady until a CNI plugin is installed.',
       tone,
     };
   if (quorumOf(scene).members === 0 && components.some(({ status }) => status === 'absent'))
-    yield { lead: 'The hosts are empty', rest, tone, ...describePreparation(moment) };
+    yield { about, lead: 'The hosts are empty', rest, tone, ...describePreparation(moment) };
   const servers = components.filter(({ name }) => name === 'kube-apiserver');
   const hasLeader = components.some(({ name, role }) => name === 'etcd' && role === 'leader');
   if (hasLeader && servers[0] && servers.every(({ status }) => status === 'absent'))
     yield {
+      about,
       lead: 'A majority of etcd’s members have started, and elected a leader',
-      rest: `${formatQuorum(scene)}.`,
+      rest: `${formatMembers(scene)}.`,
       tone,
     };
 }
 
 /** How far the hosts have come before there's a cluster. */
-function describePreparation({ events = [], scene: { machines } }: Moment): Partial<Sentence> {
+function describePreparation(moment: Moment): Partial<Sentence> {
+  const { machines } = moment.scene;
   const kubelets = (wanted: string) =>
     machines.filter(
       ({ isEmpty, isOn, units }) =>
@@ -53,10 +70,10 @@ function describePreparation({ events = [], scene: { machines } }: Moment): Part
       rest: 'It’s waiting for a static pod manifest.',
     };
   const looping = kubelets('activating').map(({ name }) => name);
-  const latest = events.findLast(({ subject }) => /^(installed|backends)\//.test(subject));
-  if (latest?.subject.startsWith('backends'))
+  const latest = factsOf(moment, 'kubelet-installed', 'backend-list').at(-1);
+  if (latest?.kind === 'backend-list')
     return {
-      lead: latest.text.slice(0, -1),
+      lead: formatEvent(latest),
       rest: 'No API server exists yet, so its health checks fail.',
     };
   if (!latest || !looping[0]) return {};
@@ -68,30 +85,35 @@ function describePreparation({ events = [], scene: { machines } }: Moment): Part
 
 export function* hostFaults(moment: Moment): Generator<Sentence> {
   const { scene } = moment;
-  const fault = (lead: string, rest = formatWhatWorks(scene)): Sentence => ({
+  const fault = (kind: 'network' | 'disk' | 'no-space', lead: string, rest?: string): Sentence => ({
+    about: { kind },
     lead,
-    rest,
+    rest: rest ?? formatWhatWorks(scene),
     tone: 'bad',
   });
   const holders = scene.machines
     .filter(({ heldAddresses, isOn }) => isOn && heldAddresses?.length)
     .map(({ name }) => name);
-  if (holders.length > 1) yield fault(`${formatHosts(holders)} both hold the virtual IP`);
+  if (holders.length > 1)
+    yield fault('network', `${formatHosts(holders)} both hold the virtual IP`);
   if (scene.links.length > 0) {
     const { available, members } = quorumOf(scene);
     const ends = scene.links.flatMap(({ from, to }) => [from, to]);
     yield fault(
+      'network',
       formatLinks(scene, ends),
-      available < members ? `${formatQuorum(scene)}.` : undefined,
+      available < members ? `${formatMembers(scene)}.` : undefined,
     );
   }
   for (const { closedPorts = [], disk, name } of scene.machines) {
     if (raftStateOf(scene, name)?.hasNoSpace)
-      yield fault('etcd has a NOSPACE alarm', 'It rejects new data.');
-    if (disk?.isFull) yield fault(`The disk on ${name} is full`);
-    else if (disk) yield fault(`The disk on ${name} is slow: each fsync takes ${disk.syncMs} ms`);
+      yield fault('no-space', 'etcd has a NOSPACE alarm', 'It rejects new data.');
+    if (disk?.isFull) yield fault('disk', `The disk on ${name} is full`);
+    else if (disk)
+      yield fault('disk', `The disk on ${name} is slow: each fsync takes ${disk.syncMs} ms`);
     for (const port of closedPorts)
       yield fault(
+        'network',
         `A firewall rule on ${name} blocks port ${port}`,
         port === KUBELET_PORT ? 'Logs and exec fail, but heartbeats still get out.' : undefined,
       );
@@ -115,16 +137,19 @@ function formatLinks(scene: Scene, ends: readonly string[]): string {
 
 /** How long the cluster had no active controller manager. */
 function formatFailover(moment: Moment): string | undefined {
-  const { events = [] } = moment;
-  const at = events.findLastIndex(({ subject }) => subject === 'leader/kube-controller-manager');
-  const earlier = events.slice(0, at);
+  const name = 'kube-controller-manager';
+  const { atUs } = factsOf(moment, 'leader').findLast((one) => one.name === name)!;
   // A clean shutdown stops the process before the power goes.
-  const losses = [/^kube-controller-manager on \S+ stopped/, /powered off\.$/]
-    .map((pattern) => earlier.filter(({ text }) => pattern.test(text)))
-    .find((found) => found[0]);
+  const losses = [
+    factsOf(moment, 'component').filter((one) => one.name === name && one.change === 'stopped'),
+    factsOf(moment, 'power').filter(({ isOn }) => !isOn),
+  ]
+    .map((all) => all.map((one) => one.atUs).filter((lostUs) => lostUs <= atUs))
+    .find((found) => found.length > 0);
   if (losses?.length !== 1) return undefined;
-  const seconds = Math.round((events[at]!.atUs - losses[0]!.atUs) / 1e6);
-  return `${formatTakeover(moment).slice(0, -1)} after ${seconds} s, once the Lease had expired.`;
+  const seconds = Math.round((atUs - losses[0]!) / 1e6);
+  const successor = `The controller manager on ${findSuccessor(moment)}`;
+  return `${successor} took over after ${seconds} s, once the Lease had expired.`;
 }
 
 function* powerFaults(moment: Moment, holder: string | undefined): Generator<Sentence> {
@@ -132,11 +157,8 @@ function* powerFaults(moment: Moment, holder: string | undefined): Generator<Sen
   const off = scene.machines.filter(({ isOn }) => !isOn);
   const names = off.map(({ name }) => name);
   if (off.length === 0) return;
-  const works = formatWorks(moment);
-  const lead =
-    scene.health?.api?.level === 'up'
-      ? `${works} without ${formatHosts(names)}`
-      : `${hostsAre(names)} powered off`;
+  const [works, isBack] = [formatWorks(moment), isApiBack(moment)];
+  const lead = works ? `${works} without ${formatHosts(names)}` : `${hostsAre(names)} powered off`;
   const { available, members } = quorumOf(scene);
   const etcd = componentsOf(scene).filter(({ name }) => name === 'etcd');
   const leader = etcd.find(({ role }) => role === 'leader');
@@ -150,15 +172,18 @@ function* powerFaults(moment: Moment, holder: string | undefined): Generator<Sen
       ) &&
       scene.cluster?.nodes.every(({ name }) => name !== host),
   );
-  const quorum = `${formatQuorum(scene)}.`;
+  const quorum = `${formatMembers(scene)}.`;
   if (stray && available < members) {
-    const text = `Node ${stray.host} is deleted, but its etcd member remains`;
-    yield { lead: text, rest: quorum, tone: 'good', subject: stray.host };
+    yield {
+      about: { kind: 'stray-member' },
+      lead: `Node ${stray.host} is deleted, but its etcd member remains`,
+      rest: quorum,
+      tone: 'good',
+      place: { host: stray.host },
+    };
   }
   const takeover =
-    works.includes('still') &&
-    off.some(({ role }) => role === 'control-plane') &&
-    formatTakeover(moment);
+    !isBack && off.some(({ role }) => role === 'control-plane') && formatTakeover(moment);
   const added = operationsOf(moment, 'add-member').at(-1)?.detail;
   let rest = '';
   if (removed[1]) rest = `${removed.length} members were removed: ${quorum}`;
@@ -173,5 +198,11 @@ function* powerFaults(moment: Moment, holder: string | undefined): Generator<Sen
       ? 'One API server is enough, and etcd has lost no member.'
       : quorum;
   else if (holder) rest = `${holder} holds the virtual IP.`;
-  yield { lead, rest, tone: 'good', subject: names[0]! };
+  yield {
+    about: { kind: 'power', hosts: names, ...(works && { api: isBack ? 'back' : 'works' }) },
+    lead,
+    rest: joinSentences(rest, formatFailingApp(scene)),
+    tone: 'good',
+    place: { host: names[0]! },
+  };
 }

@@ -7,40 +7,60 @@
  *   3. the reader's last change in this step, which also outranks the restarts that it causes
  *   4. what the reader last looked up, or else that all is well
  *
+ * A sentence names the fact that it's about, and the rules in mechanisms.ts and consequences.ts refine
+ * it from that. Nothing matches or edits its words, except to withhold a spoiler or an untaught term.
+ *
  * Aim at 105 characters, which is one line on a laptop. Never count down: it's also spoken.
  */
-import type { HistoryEntry } from '../../../../labs/host/protocol/history.ts';
+import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
+import type { About } from './about.ts';
 import { apiServerFaults } from './api-servers.ts';
-import { componentFaults, leaderFaults } from './component-faults.ts';
+import { componentFaults, formatSuccession, leaderFaults } from './component-faults.ts';
 import { addConsequence } from './consequences.ts';
 import { hostFaults, missingParts } from './host-faults.ts';
 import { describeInspection, withLease } from './inspections.ts';
-import { describeHealthy, describePlacement, lastChanges } from './last-change.ts';
+import { describePlacement, lastChanges } from './last-change.ts';
 import { withMechanism } from './mechanisms.ts';
 import { nodeFaults } from './node-faults.ts';
 import { describeOperation, operationsOf } from './operations.ts';
-import { describeSymptoms, outages } from './outages.ts';
-import {
-  formatSentence,
-  isAside,
-  isDrawn,
-  type Moment,
-  type Sentence,
-  type TimedEvent,
-} from './sentence.ts';
+import { describeOutage, describeSymptoms, withAppState } from './outages.ts';
+import { describeHealthy } from './overview.ts';
+import { hasReplicas } from './phrases.ts';
+import { formatSentence, isAside, isDrawn, type Moment, type Sentence } from './sentence.ts';
 import { describeEmptyService, orphanFaults, workloadFaults } from './workload-faults.ts';
+
+export { eventsBetween } from './events.ts';
+
+/** The sentences that may count a workload's pods. */
+const COUNTING: readonly About['kind'][] = [
+  ...(['app', 'node', 'workload', 'leaderless', 'symptoms'] as const),
+  ...(['event', 'hosts-back', 'component-back'] as const),
+];
 
 export function describeCluster(moment: Moment): Sentence | undefined {
   const { disclosure = 'all', isSpoiler, scene } = moment;
   if (disclosure === 'none') return undefined;
   const isSafe = (one: Sentence): boolean => !isSpoiler?.(formatSentence(one));
   const found = disclosure === 'all' ? explain(moment, isSafe) : undefined;
-  const told =
-    found && [addConsequence(moment, withMechanism(moment, found), isSafe), found].find(isSafe);
-  // A rule that gave it another lead may have changed the subject.
-  if (told) return told.lead === found.lead ? told : { ...told, topic: undefined };
+  const told = (found ? [addConsequence(moment, withMechanism(moment, found), isSafe), found] : [])
+    .map((one) => withAppState(scene, one))
+    .find(isSafe);
+  if (told) return withGist(scene, told);
   const symptoms = describeSymptoms(scene);
-  return symptoms && [symptoms, { ...symptoms, rest: '' }].find(isSafe);
+  const safe = symptoms && [symptoms, { ...symptoms, rest: '' }].find(isSafe);
+  return safe && withGist(scene, safe);
+}
+
+/** Neither the count of pods that are still starting nor the pod that a request reached is news. */
+function withGist({ cluster, health }: Scene, sentence: Sentence): Sentence {
+  const { about, tone } = sentence;
+  const isCounting =
+    COUNTING.includes(about.kind) &&
+    !(about.kind === 'event' && about.fact.kind === 'pod') &&
+    cluster?.workloads.some((one) => hasReplicas(one) && one.ready < one.desired!);
+  if (!isCounting && about.kind !== 'pods' && about.kind !== 'request') return sentence;
+  const gist = JSON.stringify([about, tone, health?.api?.level, health?.app?.level]);
+  return { ...sentence, gist };
 }
 
 function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
@@ -55,7 +75,7 @@ function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
     ...workloadFaults(moment),
     ...apiServerFaults(moment),
   ];
-  const [outage] = outages(scene, faults);
+  const outage = describeOutage(scene, faults);
   const done = describeOperation(moment);
   if (done && !outage && isSafe(done) && faults.every((one) => isSideEffect(moment, one)))
     return {
@@ -64,21 +84,13 @@ function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
     };
   const harmful = outage ?? faults.find(({ isFailover, tone }) => tone !== 'good' && !isFailover);
   const placed = !outage && harmful?.isLeftover && describePlacement(moment);
-  if (placed && isSafe(placed)) return { ...harmful, lead: placed.lead, rest: `${harmful.lead}.` };
+  if (placed && isSafe(placed))
+    return { ...harmful, about: placed.about, lead: placed.lead, rest: `${harmful.lead}.` };
   if (harmful) return harmful;
   const survived = faults.find(({ tone }) => tone === 'good');
   const failover = faults.find(({ isFailover }) => isFailover);
-  if (survived && failover && !isAside('Lease', moment.untaught)) {
-    // The lead may have named the component already.
-    const isNamed = survived.subject === failover.subject;
-    const rest = isNamed
-      ? failover.rest.replace(/standby .* takes/, 'standby takes')
-      : failover.rest;
-    const isBeside = !isNamed && !isDrawn(moment, failover.subject!.split('/')[1]!);
-    if (isBeside || survived.subject?.endsWith('/kube-apiserver'))
-      return { ...survived, tone: 'waiting' };
-    return { ...survived, rest, tone: 'waiting' };
-  }
+  if (survived && failover && !isAside('Lease', moment.untaught))
+    return { ...survived, rest: formatFailover(moment, survived, failover), tone: 'waiting' };
   const fault = survived ?? failover;
   if (fault) return fault;
   for (const change of lastChanges(moment)) if (isSafe(change)) return withLease(moment, change);
@@ -86,25 +98,20 @@ function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
   return (state.isIdle && describeInspection(moment)) || state;
 }
 
-/** A failover, a component that's starting, or CoreDNS waiting for a new cluster's first node. */
-function isSideEffect(moment: Moment, { isFailover, subject, tone, victims }: Sentence): boolean {
-  if (isFailover || (tone === 'good' && !subject)) return true;
-  const isDns = !subject && victims?.[0] && victims.every((name) => name === 'coredns');
-  return Boolean(isDns) && operationsOf(moment, 'init').length > 0;
+/** What follows the lead of a fault that the cluster has survived, while a Lease changes hands. */
+function formatFailover(moment: Moment, survived: Sentence, failover: Sentence): string {
+  const [lost, awaited] = [survived.place, failover.place!];
+  if (lost?.name === 'kube-apiserver') return survived.rest;
+  if (lost?.host !== awaited.host || lost.name !== awaited.name)
+    return isDrawn(moment, awaited.name!) ? failover.rest : survived.rest;
+  // The lead has named the component already.
+  const unnamed = formatSuccession('A standby');
+  return isAside(unnamed, moment.untaught) ? failover.rest : unnamed;
 }
 
-/** What happens at the very start of a step is the end of the one before. */
-export function eventsBetween(
-  entries: readonly HistoryEntry[],
-  sinceUs: number,
-  untilUs = Infinity,
-): TimedEvent[] {
-  return entries
-    .filter(({ atUs }) => atUs > sinceUs && atUs <= untilUs)
-    .flatMap(({ atUs, events }) => events.map((event) => ({ ...event, atUs })))
-    .map((event) =>
-      event.fact?.kind === 'pod' && /created|assigned|restarted|deleted/.test(event.fact.change)
-        ? { ...event, pod: event.fact }
-        : event,
-    );
+/** A failover, a component that's starting, or CoreDNS waiting for a new cluster's first node. */
+function isSideEffect(moment: Moment, { isFailover, place, tone, victims }: Sentence): boolean {
+  if (isFailover || (tone === 'good' && !place)) return true;
+  const isDns = !place && victims?.[0] && victims.every((name) => name === 'coredns');
+  return Boolean(isDns) && operationsOf(moment, 'init').length > 0;
 }

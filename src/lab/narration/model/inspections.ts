@@ -1,10 +1,15 @@
 /* In a healthy cluster, what the reader has just looked up chooses which part to describe. */
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
-import { componentsOf, findHost } from '../../../diagram/scene/scene-queries.ts';
+import {
+  componentsOf,
+  findComponent,
+  findHost,
+} from '../../../../labs/observers/account/components.ts';
 import { formatList } from '../../../ui/format-list.ts';
 import { plural } from '../../../ui/plural.ts';
+import { factsOf } from './events.ts';
 import { describeOperation, type Wordings, type Words } from './operations.ts';
-import { formatHosts, formatQuorum } from './phrases.ts';
+import { formatHosts, formatMembers } from './phrases.ts';
 import type { Moment, Sentence } from './sentence.ts';
 
 const AUTHORITY_USES: Readonly<Record<string, string>> = {
@@ -44,16 +49,15 @@ export function describeInspection(moment: Moment): Sentence | undefined {
 
 /** Says what a change did to the controller manager's Lease, once the reader has checked. */
 export function withLease(moment: Moment, change: Sentence): Sentence {
-  const { events = [], scene } = moment;
+  const [{ scene }, { about }] = [moment, change];
   if (!describeOperation(moment, { 'read-leases': WORDINGS['read-leases']! })) return change;
   const name = 'kube-controller-manager';
   const leader = formatRunning(scene, name, 'leader');
-  if (events.some(({ subject }) => subject === `leader/${name}`))
+  if (factsOf(moment, 'leader').some((one) => one.name === name))
     return { ...change, rest: `The controller manager on ${leader} now holds the Lease.` };
-  const isStandby = componentsOf(scene).some(
-    (one) =>
-      one.name === name && one.role === 'standby' && change.lead.includes(`server on ${one.host}`),
-  );
+  const isServer = about.kind === 'component-back' && about.name === 'kube-apiserver';
+  const isStandby =
+    isServer && findComponent(scene, { host: about.host, name })?.role === 'standby';
   const rest = isStandby
     ? `That node’s controller manager is a standby: ${leader} keeps the Lease.`
     : `The controller manager’s Lease stays with ${leader}.`;
@@ -77,7 +81,7 @@ function describeTopology({ scene, untaught }: Moment): Words {
       `${hosts} aren’t Kubernetes nodes.`,
     ];
   // Essentials lists the members to teach quorum, before it names the topologies.
-  const lead = untaught?.[0] ? formatQuorum(scene) : 'etcd is stacked';
+  const lead = untaught?.[0] ? formatMembers(scene) : 'etcd is stacked';
   return hosts === formatRunning(scene, 'kube-apiserver')
     ? [lead, `${hosts} each run both an API server and an etcd member.`]
     : undefined;

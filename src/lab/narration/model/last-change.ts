@@ -6,36 +6,38 @@ import type { EventRanks } from '../../../../labs/host/protocol/history.ts';
 import type {
   ActionState,
   ComponentState,
-  PodState,
   RequestState,
   Scene,
 } from '../../../../labs/host/protocol/protocol.ts';
-import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
-import { componentsOf } from '../../../diagram/scene/scene-queries.ts';
+import { componentsOf, findLeader } from '../../../../labs/observers/account/components.ts';
+import type { EventFact, FactOf } from '../../../../labs/observers/account/event-shape.ts';
+import { formatEvent, qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
 import { plural } from '../../../ui/plural.ts';
 import { actionsOf, describeAction, describeLogRequest } from './actions.ts';
-import { formatVersions } from './api-servers.ts';
+import { factsOf } from './events.ts';
 import { describeLookup } from './lookups.ts';
+import { formatOverview } from './overview.ts';
 import {
   appWorkload,
   componentName,
   findNewerPods,
+  findService,
+  findWorkload,
   formatAppReplicas,
+  formatEndpoints,
   formatHosts,
-  formatPods,
-  formatQuorum,
+  formatMembers,
   formatReplicas,
   hasReplicas,
   hostsAre,
   isLive,
   podName,
-  qualifiedName,
   replicasOf,
 } from './phrases.ts';
 import { describePod } from './pod-changes.ts';
 import {
   isAside,
-  isDrawn,
+  joinSentences,
   LAG_US,
   news,
   type Moment,
@@ -46,10 +48,11 @@ import { topicOfEvent, topicOfObject } from './topics.ts';
 import { describeWorkload } from './workload-changes.ts';
 
 const CAUSE: EventRanks['cause'] = 4;
-/** Subjects of a lower rank that only change because someone asked. */
-const DELIBERATE = /^(taint\/|member|outcome\/|alarm|certificates)/;
-/** Subjects that are news if nothing else is. */
-const NOTABLE = /^(leader\/etcd|node\/|virtual-ip)/;
+/** Facts of a lower rank that only come about because someone asked. */
+const DELIBERATE: readonly EventFact['kind'][] = [
+  ...(['taint', 'member', 'membership', 'alarm', 'certificates'] as const),
+  ...(['workload-problem', 'job-completed'] as const),
+];
 /** Components that start this soon after their host are part of its boot. */
 const BOOT_US = 60_000_000;
 /** This many requests, the last ones this evenly spaced, weren't typed one by one. */
@@ -74,9 +77,14 @@ export function* lastChanges(moment: Moment): Generator<Sentence> {
       if (action) yield action;
       continue;
     }
-    if (stopped && event.subject.startsWith('stopped/')) yield stopped;
-    const told = event.pod ? describePod(moment, event) : describeChange(moment, event);
-    const change = told && { ...told, topic: topicOfEvent(scene, event) };
+    const { atUs, fact, rank } = event;
+    if (stopped && fact.kind === 'evicted-stopped') yield stopped;
+    const isAskedFor = rank === CAUSE || DELIBERATE.includes(fact.kind);
+    const told =
+      fact.kind === 'pod'
+        ? describePod(moment, fact, atUs)
+        : isAskedFor && describeChange(moment, event);
+    const change = told && { ...told, topic: topicOfEvent(scene, fact) };
     if (change && vacant && request.atUs > event.atUs)
       yield {
         ...change,
@@ -86,14 +94,29 @@ export function* lastChanges(moment: Moment): Generator<Sentence> {
   }
   yield* routed;
   // A crashed server's restart has no cause among the events.
-  const restart = latestFirst.find(({ text }) => /^kube-apiserver on \S+ is running\.$/.test(text));
-  const back = restart && describeChange(moment, { ...restart, rank: CAUSE });
+  const restart = latestFirst.find(
+    ({ fact }) =>
+      fact.kind === 'component' && fact.name === 'kube-apiserver' && fact.change === 'running',
+  );
+  const back = restart && describeChange(moment, restart);
   if (back) yield back;
-  const notable = latestFirst.find(({ subject }) => NOTABLE.test(subject));
-  if (notable && !/NotReady|no leader/.test(notable.text))
-    yield news(notable.text, formatOverview(moment));
+  const notable = latestFirst.find(({ fact }) => isNotable(fact))?.fact;
+  const isLoss =
+    notable?.kind === 'node' ? notable.change === 'not-ready' : notable?.kind === 'no-etcd-leader';
+  if (notable && !isLoss) yield report(notable, formatOverview(moment));
   const log = describeLogRequest(moment);
   if (log) yield log;
+}
+
+/** Whether it's news if nothing else is. */
+function isNotable(fact: EventFact): boolean {
+  if (fact.kind === 'leader') return fact.name === 'etcd';
+  return fact.kind === 'no-etcd-leader' || fact.kind === 'node' || fact.kind === 'virtual-ip';
+}
+
+/** Leads with the event's own words. */
+function report(fact: EventFact, rest?: string): Sentence {
+  return news({ kind: 'event', fact }, formatEvent(fact), rest);
 }
 
 function describeRouting({ cluster }: Scene, request: RequestState): Sentence[] {
@@ -107,7 +130,8 @@ function describeRouting({ cluster }: Scene, request: RequestState): Sentence[] 
     via?.startsWith('cp-') && via !== pod.node
       ? `${via} forwarded it to ${podName(pod)} on ${pod.node}.`
       : `This time, it was ${podName(pod)} on ${pod.node}.`;
-  return [{ ...news(lead, rest), topic: topicOfObject('Service', namespace, name) }];
+  const topic = topicOfObject('Service', { name, namespace });
+  return [{ ...news({ kind: 'request', service }, lead, rest), topic }];
 }
 
 /** Latest first. Events lag, so a drain comes before those that it has just caused. */
@@ -117,19 +141,26 @@ function inOrder(moment: Moment): (ActionState | TimedEvent)[] {
     one === actions.at(-1) && 'drain' in one ? one.atUs + LAG_US : one.atUs;
   // Starting a program is only the means to whatever it does at once.
   const isMeans = (one: ActionState | TimedEvent): number =>
-    Number('subject' in one && one.subject.startsWith('program/'));
+    Number('fact' in one && one.fact.kind === 'program');
   return [...(moment.events ?? []), ...actions].sort(
     (a, b) => timeOf(b) - timeOf(a) || isMeans(a) - isMeans(b),
   );
 }
 
-function describeStopped({ events = [], scene }: Moment): Sentence | undefined {
-  const hosts = new Set(events.flatMap(({ subject }) => /^stopped\/(.+)/.exec(subject)?.[1] ?? []));
-  const back = [...hosts].filter((host) => events.some((one) => one.subject === `node/${host}`));
+function describeStopped(moment: Moment): Sentence | undefined {
+  const nodes = factsOf(moment, 'node');
+  const back = factsOf(moment, 'evicted-stopped').filter(({ host }) =>
+    nodes.some((one) => one.host === host),
+  );
   // A host that came back is the better lead: see mechanisms.ts.
-  if (!back[0] || events.some(({ subject }) => subject.startsWith('power/'))) return undefined;
-  const kubelets = `The kubelet${back[1] ? 's' : ''} on ${formatHosts(back)}`;
-  return news(`${kubelets} reconnected, and stopped the evicted pods`, formatAppReplicas(scene));
+  if (!back[0] || factsOf(moment, 'power')[0]) return undefined;
+  const hosts = [...new Set(back.map(({ host }) => host))];
+  const kubelets = `The kubelet${hosts[1] ? 's' : ''} on ${formatHosts(hosts)}`;
+  return news(
+    { kind: 'event', fact: back[0] },
+    `${kubelets} reconnected, and stopped the evicted pods`,
+    formatAppReplicas(moment.scene),
+  );
 }
 
 function findVacantWorker({ cluster, machines }: Scene, ip?: string): string | undefined {
@@ -155,51 +186,78 @@ function findOwnRequest({ cluster, machines }: Scene, sinceUs: number): RequestS
   return isRegular ? undefined : last;
 }
 
-function describeChange(moment: Moment, event: TimedEvent): Sentence | undefined {
-  const { atUs, rank, subject, text } = event;
-  if (rank !== CAUSE && !DELIBERATE.test(subject)) return undefined;
-  const { events = [], scene, untaught } = moment;
-  // kubeadm runs Jobs of its own.
-  if (subject.includes('Job/kube-system/')) return undefined;
-  const joined = events.flatMap((one) => /^Node (\S+) registered/.exec(one.text)?.[1] ?? []);
-  if (joined[0] && text.includes('tainted node-role'))
-    return news(`${formatHosts(joined)} joined the cluster`, formatOverview(moment));
-  const booted = events
-    .filter(
-      (one) => one.text.endsWith('powered on.') && one.atUs <= atUs && one.atUs > atUs - BOOT_US,
-    )
-    .flatMap((one) => one.subject.split(/\/|, | and /).slice(1));
-  if (subject.startsWith('power/'))
-    return booted.length > 0 ? describeReturn(scene, [...new Set(booted)]) : undefined;
-  const component = componentsOf(scene).find(({ host, name }) => subject === `${name} on ${host}`);
-  if (component && !text.endsWith('removed.')) {
-    if (booted.includes(component.host) || component.status !== 'running') return undefined;
-    const assigned =
-      component.name === 'kube-scheduler' &&
-      events.findLast(
-        (one) => one.atUs >= atUs && one.pod?.change === 'assigned' && !isAside(one.text, untaught),
+function describeChange(moment: Moment, { atUs, fact }: TimedEvent): Sentence | undefined {
+  const { scene } = moment;
+  const booted = factsOf(moment, 'power')
+    .filter((one) => one.isOn && one.atUs <= atUs && one.atUs > atUs - BOOT_US)
+    .flatMap(({ hosts }) => hosts);
+  switch (fact.kind) {
+    case 'power':
+      return booted.length > 0 ? describeReturn(scene, [...new Set(booted)]) : undefined;
+    case 'component':
+    case 'manifest': {
+      const one = componentsOf(scene).find(
+        ({ host, name }) => host === fact.host && name === fact.name,
       );
-    const leader = componentsOf(scene).find(
-      ({ name, role }) => name === component.name && role === 'leader',
-    );
-    const rest =
-      component.role === 'standby' && leader
-        ? `It’s a standby, and ${leader.host} stays the leader.`
-        : component.name === 'etcd'
-          ? `${formatQuorum(scene)}.`
-          : formatCatchUp(moment, component) ||
-            formatAppReplicas(scene) ||
-            formatServers(scene, component);
-    const lead = `${componentName(component)} on ${component.host} is running again`;
-    return news(lead, assigned ? assigned.text : rest);
+      if (!one || (fact.kind === 'manifest' && !fact.isPresent)) break;
+      const isBack = one.status === 'running' && !booted.includes(one.host);
+      return isBack ? describeRestart(moment, one, atUs) : undefined;
+    }
+    case 'taint': {
+      const joined = factsOf(moment, 'node').filter(({ change }) => change === 'registered');
+      if (!joined[0] || !fact.isAdded || !fact.taint.startsWith('node-role')) break;
+      const lead = `${formatHosts(joined.map(({ host }) => host))} joined the cluster`;
+      return { ...report(fact, formatOverview(moment)), lead };
+    }
+    case 'workload':
+    case 'workload-problem':
+    case 'job-completed':
+      return describeWorkloadEvent(moment, fact, atUs);
+    case 'service': {
+      const service = findService(scene, fact);
+      if (!service) break;
+      // One that's deleted and recreated within a second has no new event, but a new ClusterIP.
+      const current = fact.change === 'created' ? { ...fact, clusterIP: service.clusterIP } : fact;
+      return report(current, formatEndpoints(service));
+    }
+    case 'cordon':
+      return describeCordon(moment, fact);
+    case 'member':
+    case 'membership':
+      return report(fact);
+    default:
   }
-  return describeObject(moment, event);
+  return report(fact, formatOverview(moment));
+}
+
+function describeRestart(moment: Moment, component: ComponentState, atUs: number): Sentence {
+  const [{ scene, untaught }, { host, name, role }] = [moment, component];
+  const assigned =
+    name === 'kube-scheduler' &&
+    factsOf(moment, 'pod').findLast(
+      (one) =>
+        one.atUs >= atUs && one.change === 'assigned' && !isAside(formatEvent(one), untaught),
+    );
+  const leader = findLeader(scene, name);
+  const rest =
+    role === 'standby' && leader
+      ? `It’s a standby, and ${leader.host} stays the leader.`
+      : name === 'etcd'
+        ? `${formatMembers(scene)}.`
+        : formatCatchUp(moment, component) ||
+          formatAppReplicas(scene) ||
+          formatServers(scene, component);
+  return news(
+    { kind: 'component-back', name, host },
+    `${componentName(component)} on ${host} is running again`,
+    assigned ? `${formatEvent(assigned)}.` : rest,
+  );
 }
 
 function formatCatchUp({ scene, sinceUs = 0 }: Moment, { host, name }: ComponentState): string {
   const { components = [], requests = [], services = [] } = scene.cluster ?? {};
   if (name === 'kube-apiserver' && components.filter((one) => one.name === name).length === 1)
-    return `It keeps every object in etcd. ${formatAppReplicas(scene)}`.trimEnd();
+    return joinSentences('It keeps every object in etcd.', formatAppReplicas(scene));
   if (name !== 'kube-proxy' || services.some(({ expectedRules }) => expectedRules[host])) return '';
   const lookup = requests.findLast((one) => one.query && one.host === host && one.atUs > sinceUs);
   const dns = lookup?.result === 'ok' ? ', and DNS works there' : '';
@@ -215,136 +273,86 @@ function formatServers(scene: Scene, { name }: ComponentState): string {
     : '';
 }
 
-function describeObject(moment: Moment, event: TimedEvent): Sentence | undefined {
-  const { rank, subject, text } = event;
-  const { scene } = moment;
-  const isSubject = (kind: string, one: Pick<PodState, 'name' | 'namespace'>): boolean =>
-    subject.replace(/^outcome\//, '') === `${kind}/${one.namespace}/${one.name}`;
-  const workload = scene.cluster?.workloads.find((one) => isSubject(one.kind, one));
+function describeWorkloadEvent(
+  moment: Moment,
+  fact: FactOf<'workload' | 'workload-problem' | 'job-completed'>,
+  atUs: number,
+): Sentence | undefined {
+  const [{ scene }, { name, namespace, type }] = [moment, fact];
+  // kubeadm runs Jobs of its own.
+  if (type.endsWith('Job') && namespace === 'kube-system') return undefined;
+  const workload = findWorkload(scene, fact);
   if (workload) {
     const isUnwatched = scene.cluster!.programs?.every(({ status }) => status === 'stopped');
     if (workload.custom?.owned.length === 0 && isUnwatched)
-      return news(
-        text,
+      return report(
+        fact,
         'The API stores this custom resource, but only a controller can act on it.',
       );
-    if (!hasReplicas(workload)) return news(text);
-    return rank === CAUSE ? describeWorkload(moment, workload, event) : undefined;
-  }
-  const service = scene.cluster?.services.find((one) => isSubject('service', one));
-  if (service?.type === 'ExternalName') return news(text, 'It’s a DNS alias, with no endpoints.');
-  if (service) {
-    const ready = service.endpoints.filter(({ isReady }) => isReady).length;
-    // One that's deleted and recreated within a second has no new event, but a new ClusterIP.
-    const address = service.clusterIP ? ` with ClusterIP ${service.clusterIP}` : '';
-    const lead = text.replace(/ with ClusterIP \S+$/, address);
-    return news(lead, `It has ${plural(ready, 'ready endpoint')}.`);
-  }
-  const cordoned = scene.cluster?.nodes.find(
-    ({ isCordoned, name }) => isCordoned && subject === `cordon/${name}`,
-  );
-  if (cordoned) {
-    const app = appWorkload(scene);
-    const kept = app ? replicasOf(scene, app).filter(({ node }) => node === cordoned.name) : [];
-    const but = kept[0] ? `, but it still has ${plural(kept.length, `${app!.name} pod`)}` : '';
-    return news(text, `The scheduler puts no new pods there${but}.`);
-  }
-  const [kind, ...path] = subject.split('/');
-  if (kind === 'cordon') {
-    if (actionsOf(moment).findLast(({ drain }) => drain)?.drain?.delayed)
-      return news(text, 'The drain before that had to wait for a PodDisruptionBudget.');
-    const { rest } = describeReturn(scene, path);
-    const [stays] = /^Every replica stays on [^:]+/.exec(rest) ?? [];
-    return stays
-      ? news(`${stays}, although ${path[0]} is uncordoned`, 'The scheduler only places new pods.')
-      : news(text, rest);
+    if (!hasReplicas(workload)) return report(fact);
+    return fact.kind === 'workload' ? describeWorkload(moment, workload, fact, atUs) : undefined;
   }
   const left = scene.cluster?.pods.filter(
     (pod) =>
-      kind === 'Deployment' &&
       isLive(pod) &&
+      pod.namespace === namespace &&
       pod.owner?.kind === 'ReplicaSet' &&
-      `${pod.namespace}/${pod.owner.name.replace(/-\w+$/, '')}` === path.join('/'),
+      pod.owner.name.replace(/-\w+$/, '') === name,
   );
-  if (left?.[0])
-    return news(
-      text,
-      `ReplicaSet ${left[0].owner!.name} and its ${plural(left.length, 'pod')} remain.`,
-    );
-  return news(text, subject.startsWith('member') ? '' : formatOverview(moment));
+  return type === 'Deployment' && left?.[0]
+    ? report(
+        fact,
+        `ReplicaSet ${left[0].owner!.name} and its ${plural(left.length, 'pod')} remain.`,
+      )
+    : report(fact, formatOverview(moment));
+}
+
+function describeCordon(moment: Moment, fact: FactOf<'cordon'>): Sentence {
+  const [{ scene }, { host }] = [moment, fact];
+  if (scene.cluster?.nodes.some(({ isCordoned, name }) => isCordoned && name === host)) {
+    const app = appWorkload(scene);
+    const kept = app ? replicasOf(scene, app).filter(({ node }) => node === host) : [];
+    const but = kept[0] ? `, but it still has ${plural(kept.length, `${app!.name} pod`)}` : '';
+    return report(fact, `The scheduler puts no new pods there${but}.`);
+  }
+  if (actionsOf(moment).findLast(({ drain }) => drain)?.drain?.delayed)
+    return report(fact, 'The drain before that had to wait for a PodDisruptionBudget.');
+  const crowded = findCrowdedNode(scene, [host]);
+  if (!crowded) return report(fact, describeReturn(scene, [host]).rest);
+  const lead = `Every replica stays on ${crowded}, although ${host} is uncordoned`;
+  return { ...report(fact, 'The scheduler only places new pods.'), lead };
 }
 
 /** Where the workload that last became ready in this step runs, unless it's old news. */
-export function describePlacement({ events = [], scene }: Moment): Sentence | undefined {
-  const subject = events.findLast((one) => one.subject.startsWith('ready/'))?.subject;
-  const workload = scene.cluster?.workloads.find(
-    ({ kind, name, namespace }) => subject === `ready/${kind}/${namespace}/${name}`,
-  );
+export function describePlacement(moment: Moment): Sentence | undefined {
+  const [{ scene }, last] = [moment, factsOf(moment, 'ready').at(-1)];
+  const workload = last && findWorkload(scene, last);
   if (!workload?.ready || workload.ready !== workload.desired || workload.replicaSets[1])
     return undefined;
   const pods = replicasOf(scene, workload);
   if (findNewerPods(scene, pods)[0]) return undefined;
   const nodes = formatHosts(pods.map(({ node }) => node));
   const replicas = formatReplicas(scene, workload);
-  return news(`${workload.kind} ${qualifiedName(workload)} has ${replicas} on ${nodes}`);
+  const lead = `${workload.kind} ${qualifiedName(workload)} has ${replicas} on ${nodes}`;
+  return news({ kind: 'placement' }, lead);
 }
 
-export function describeReturn(scene: Scene, hosts: readonly string[]): Sentence {
+function hasWorker({ machines }: Scene, hosts: readonly string[]): boolean {
+  return machines.some(({ name, role }) => role === 'worker' && hosts.includes(name));
+}
+
+/** The node that keeps all of the app's replicas, although a worker among these hosts is back. */
+function findCrowdedNode(scene: Scene, hosts: readonly string[]): string | undefined {
   const app = appWorkload(scene);
   const [node, ...others] = app ? replicasOf(scene, app).map((pod) => pod.node) : [];
-  const hasWorker = scene.machines.some(
-    ({ name, role }) => role === 'worker' && hosts.includes(name),
-  );
-  const isLopsided =
-    node && !hosts.includes(node) && others.length > 0 && others.every((one) => one === node);
-  const rest = isLopsided
-    ? `Every replica stays on ${node}: Kubernetes doesn’t move running pods to rebalance them.`
-    : formatAppReplicas(scene);
-  return news(`${hostsAre(hosts)} back`, hasWorker ? rest : formatOverview({ scene }));
+  if (!node || hosts.includes(node) || !hasWorker(scene, hosts)) return undefined;
+  return others.length > 0 && others.every((one) => one === node) ? node : undefined;
 }
 
-function formatOverview(moment: Moment): string {
-  const { scene, untaught } = moment;
-  const isTaught = !untaught?.some(({ anchor }) => anchor === 'member');
-  const isAboutEtcd =
-    !scene.cluster || (quorumOf(scene).members > 1 && isTaught && isDrawn(moment, 'etcd'));
-  const versions = formatVersions(scene);
-  if (versions) return versions;
-  return isAboutEtcd ? `${formatQuorum(scene)}.` : formatAppReplicas(scene);
-}
-
-/** In a lab that's only etcd, or that has a pair of load balancers. */
-function formatLeader({ isOpening, scene }: Moment): string | undefined {
-  const holder = scene.machines.find(({ heldAddresses }) => heldAddresses?.length);
-  if (holder) return `${holder.name} holds the virtual IP.`;
-  const leader = componentsOf(scene).find(({ role }) => !scene.cluster && role === 'leader');
-  return leader && !isOpening ? `${formatQuorum(scene)}. Its leader is ${leader.host}.` : undefined;
-}
-
-/** Pods that aren't ready may only be starting, but until they are, the cluster isn't "healthy". */
-export function describeHealthy(moment: Moment): Sentence {
-  const { scene } = moment;
-  const { pods = [], workloads = [] } = scene.cluster ?? {};
-  const short = workloads.find((one) => hasReplicas(one) && one.ready < one.desired!);
-  const unready = pods.filter((pod) => isLive(pod) && !pod.isReady && !pod.owner);
-  const waiting = { rest: '', tone: 'waiting' } as const;
-  if (short) {
-    const desired = plural(short.desired!, 'pod');
-    const lead = `${short.kind} ${qualifiedName(short)} has ${short.ready} of ${desired} ready`;
-    return { ...waiting, lead };
-  }
-  if (unready[0])
-    return {
-      ...waiting,
-      lead: `${formatPods(unready, 'isn’t', 'aren’t')} ready`,
-    };
-  const isUnknown =
-    scene.health?.api?.level === 'unknown' || scene.health?.app?.level === 'unknown';
-  return {
-    ...news(
-      isUnknown ? 'Every component is running' : 'The cluster is healthy',
-      formatLeader(moment) ?? formatOverview(moment),
-    ),
-    isIdle: true,
-  };
+function describeReturn(scene: Scene, hosts: readonly string[]): Sentence {
+  const crowded = findCrowdedNode(scene, hosts);
+  let rest = hasWorker(scene, hosts) ? formatAppReplicas(scene) : formatOverview({ scene });
+  if (crowded)
+    rest = `Every replica stays on ${crowded}: Kubernetes doesn’t move running pods to rebalance them.`;
+  return news({ kind: 'hosts-back', hosts }, `${hostsAre(hosts)} back`, rest);
 }

@@ -1,17 +1,23 @@
 /* Rewords a fault or a change when the scene also shows what led to it. */
+import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
+import {
+  componentsOf,
+  conditionOf,
+  findComponent,
+  findHost,
+} from '../../../../labs/observers/account/components.ts';
 import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
-import { componentsOf, findComponent, findHost } from '../../../diagram/scene/scene-queries.ts';
+import type { About } from './about.ts';
+import { changesTo, factsOf } from './events.ts';
 import { formatOperated, operationsOf } from './operations.ts';
-import { formatApp } from './outages.ts';
-import { formatHosts, formatQuorum, formatTakeover } from './phrases.ts';
-import type { Moment, Sentence } from './sentence.ts';
+import { findSuccessor, formatHosts, formatMembers, isApiUp } from './phrases.ts';
+import { isUntaught, refine, type Moment, type Refinement, type Sentence } from './sentence.ts';
 
-type Wording = Partial<Pick<Sentence, 'lead' | 'rest'>> | undefined;
-
-const RULES: readonly ((moment: Moment, sentence: Sentence) => Wording)[] = [
+const RULES: readonly ((moment: Moment, sentence: Sentence) => Refinement)[] = [
   afterRestore,
   afterManifestChange,
   behindOutage,
+  behindBalancer,
   afterRenewal,
   besideServer,
   besideMember,
@@ -22,23 +28,35 @@ const RULES: readonly ((moment: Moment, sentence: Sentence) => Wording)[] = [
 
 export function withMechanism(moment: Moment, sentence: Sentence): Sentence {
   for (const rule of RULES) {
-    const wording = rule(moment, sentence);
-    const text = Object.values(wording ?? {}).join(' ');
-    if (wording && !moment.untaught?.some(({ pattern }) => pattern.test(text)))
-      return { ...sentence, ...wording };
+    const change = rule(moment, sentence);
+    if (change && !isUntaught(moment, change.lead, change.rest)) return refine(sentence, change);
   }
   return sentence;
 }
 
-function afterRestore(moment: Moment, { lead }: Sentence): Wording {
+/** It's down for every client, and an election won't bring it back. */
+function isApiDown({ health }: Scene, { kind }: About): boolean {
+  const api = health?.api;
+  return kind === 'api' && api?.level === 'down' && !api.isElecting && !api.isClientFault;
+}
+
+function areServersWell(scene: Scene): boolean {
+  return componentsOf(scene).every(
+    (one) => one.name !== 'kube-apiserver' || conditionOf(scene, one) === 'running',
+  );
+}
+
+function afterRestore(moment: Moment, { about }: Sentence): Refinement {
   const { scene } = moment;
   const restore = scene.cluster?.operations?.findLast(({ kind }) => kind.endsWith('restore'));
   if (!restore) return undefined;
   const hosts = formatOperated(moment, restore.kind);
   const { available, hasQuorum } = quorumOf(scene);
-  if (hosts && available === 0 && lead.startsWith('The API is down'))
+  if (hosts && available === 0 && isApiDown(scene, about))
     return { lead: `The API is down while etcd is restored from a snapshot on ${hosts}` };
-  if (hosts === restore.host && hasQuorum && available > 1 && lead.includes('separate cluster'))
+  const fault = about.kind === 'node' ? about.cause : about.kind === 'component' && about;
+  const isSplit = fault && fault.condition === 'other cluster';
+  if (hosts === restore.host && hasQuorum && available > 1 && isSplit)
     return {
       lead: `Only ${hosts} was restored, so its etcd is a separate cluster`,
       rest: `The other ${available} members carry on without it.`,
@@ -46,128 +64,146 @@ function afterRestore(moment: Moment, { lead }: Sentence): Wording {
   const isForgotten = scene.cluster!.pods.some(
     ({ createdUs, isOrphan }) => isOrphan && createdUs < restore.startUs,
   );
-  return isForgotten && restore.kind === 'restore' && lead.endsWith('isn’t in the API')
+  return isForgotten && restore.kind === 'restore' && about.kind === 'orphan'
     ? { rest: 'A restore rolled etcd back, and the kubelet hasn’t noticed.' }
     : undefined;
 }
 
-function afterManifestChange(moment: Moment, { lead }: Sentence): Wording {
+function afterManifestChange(moment: Moment, { about }: Sentence): Refinement {
   const { scene } = moment;
   const name = 'kube-apiserver';
   const { detail, host = '' } = operationsOf(moment, 'manifest').at(-1) ?? {};
-  if (detail !== name || !quorumOf(scene).hasQuorum) return undefined;
+  if (detail !== name || !quorumOf(scene).hasQuorum || !isApiDown(scene, about)) return undefined;
   if (findComponent(scene, { host, name })?.status !== 'crashing') return undefined;
-  if (!lead.startsWith(`The API is down: the API server on ${host}`)) return undefined;
+  const { obstacle } = scene.health!.api!;
+  if (!obstacle || !('server' in obstacle) || obstacle.isEverywhere) return undefined;
+  if (obstacle.server !== name || obstacle.host !== host) return undefined;
   return {
     lead: 'The API is down: the API server’s manifest changed',
     rest: 'The kubelet stopped the old pod, and the new one crashes.',
   };
 }
 
-function behindOutage(moment: Moment, { lead }: Sentence): Wording {
-  const { events = [], scene } = moment;
+function behindOutage(moment: Moment, { about }: Sentence): Refinement {
+  if (about.kind !== 'api' && about.kind !== 'quorum') return undefined;
+  const [{ scene }, { obstacle }] = [moment, about];
   const { available, hasQuorum, members } = quorumOf(scene);
-  const servers = componentsOf(scene).filter(({ name }) => name === 'kube-apiserver');
-  if (lead.includes('client certificate has expired') && formatOperated(moment, 'renew'))
+  const isExpired = obstacle?.kind === 'client-certificate' && obstacle.problem === 'expired';
+  if (isExpired && formatOperated(moment, 'renew'))
     return { rest: 'kubeadm renewed only the files on the nodes.' };
-  if (lead.includes('raised its NOSPACE') && events.some(({ subject }) => subject === 'alarm'))
+  if (obstacle?.kind === 'no-space' && factsOf(moment, 'alarm')[0])
     return { rest: 'Its data, including old revisions, reached the quota.' };
-  if (lead.startsWith('Some writes fail') && hasQuorum && available < members && scene.links[0])
+  if (scene.cluster && about.kind === 'api') return undefined;
+  const { isElecting, level } = scene.health?.api ?? {};
+  if (level === 'partial' && !isElecting && hasQuorum && available < members && scene.links[0])
     return { rest: `Only the side with ${available} of ${members} members can commit.` };
-  const quorum = events.findLast(({ subject }) => subject === 'quorum');
-  if (lead.startsWith('Writes fail') && quorum?.text.includes('is waiting'))
-    return { rest: 'A new cluster has no leader until a majority has started.' };
-  const off = findHost(scene, /^The API is down: (\S+) is powered off$/.exec(lead)?.[1]);
-  const isHealthy =
-    hasQuorum && servers.every(({ problem, status }) => status === 'running' && !problem);
-  if (off?.role !== 'balancer' || !isHealthy) return undefined;
-  return scene.cluster!.pods.some(({ isEvicted, isRunning }) => isEvicted && isRunning)
+  return !hasQuorum && factsOf(moment, 'quorum').at(-1)?.change === 'waiting'
+    ? { rest: 'A new cluster has no leader until a majority has started.' }
+    : undefined;
+}
+
+function behindBalancer({ scene }: Moment, { about }: Sentence): Refinement {
+  const obstacle = scene.health?.api?.obstacle;
+  if (!scene.cluster || !isApiDown(scene, about) || obstacle?.kind !== 'powered-off')
+    return undefined;
+  const isHealthy = quorumOf(scene).hasQuorum && areServersWell(scene);
+  if (findHost(scene, obstacle.host)?.role !== 'balancer' || !isHealthy) return undefined;
+  return scene.cluster.pods.some(({ isEvicted, isRunning }) => isEvicted && isRunning)
     ? { rest: 'The evicted pods still run, because their kubelets can’t reach the API.' }
-    : { rest: `The API servers are healthy, but cut off. ${formatApp(scene)}`.trimEnd() };
+    : { rest: 'The API servers are healthy, but cut off.' };
 }
 
 /** The controller manager reads its kubeconfig only at startup. */
-function afterRenewal({ scene }: Moment, { lead, victims }: Sentence): Wording {
-  if (lead !== 'No controller manager is active' || !victims) return undefined;
-  const managers = componentsOf(scene).filter(({ name }) => name === 'kube-controller-manager');
-  return managers.every(({ problem }) => problem === 'cert expired')
+function afterRenewal({ scene }: Moment, { about, victims }: Sentence): Refinement {
+  const name = 'kube-controller-manager';
+  if (about.kind !== 'leaderless' || about.name !== name || about.replicas === 1 || !victims)
+    return undefined;
+  return componentsOf(scene).every((one) => one.name !== name || one.problem === 'cert expired')
     ? { rest: `Each still uses its expired certificate, so ${victims[0]} is missing a pod.` }
     : undefined;
 }
 
 /** What one failed API server of several means for the other components on its node. */
-function besideServer(moment: Moment, { lead, subject = '', tone }: Sentence): Wording {
-  const { events = [], scene } = moment;
-  const [host = '', name] = subject.split('/');
-  if (tone === 'bad' || scene.health?.api?.level !== 'up') return undefined;
-  const backend = events.findLast((one) => one.subject === `backend/${host}`);
-  if (lead.includes('NotReady: its API server') && backend?.text.includes(`${host} down`))
-    return { rest: 'The load balancer avoids it, but the node’s kubelet calls it directly.' };
-  if (name !== 'kube-apiserver' || !lead.startsWith(`The API server on ${host} `)) return undefined;
-  const takeover = formatTakeover(moment).replace('The controller manager on ', '');
-  if (
-    takeover &&
-    events.some(({ text }) => text.startsWith(`kube-controller-manager on ${host} exited`))
-  )
-    return { rest: `Its controller manager couldn’t renew the Lease and exited, and ${takeover}` };
+function besideServer(moment: Moment, { about, tone }: Sentence): Refinement {
+  const [{ scene }, name] = [moment, 'kube-apiserver' as const];
+  if (tone === 'bad' || !isApiUp(scene)) return undefined;
+  if (about.kind === 'node' && about.cause?.name === name) {
+    const backend = factsOf(moment, 'backend').findLast(({ host }) => host === about.host);
+    return backend?.isUp === false
+      ? { rest: 'The load balancer avoids it, but the node’s kubelet calls it directly.' }
+      : undefined;
+  }
+  if (about.kind !== 'component' || about.name !== name || about.hosts[1]) return undefined;
+  if (about.condition === 'starting' || about.condition === 'cert expired') return undefined;
+  const [host, successor] = [about.hosts[0]!, findSuccessor(moment)];
+  const hasExited = factsOf(moment, 'component').some(
+    (one) => one.name === 'kube-controller-manager' && one.host === host && one.change === 'exited',
+  );
+  if (successor && hasExited)
+    return {
+      rest: `Its controller manager couldn’t renew the Lease and exited, and ${successor} took over.`,
+    };
   const { available, members } = quorumOf(scene);
   const isStopped = findComponent(scene, { host, name })?.status === 'stopped';
   const isChecked = operationsOf(moment, 'read-topology').length > 0;
-  return isStopped &&
-    isChecked &&
-    available === members &&
-    findComponent(scene, { host, name: 'etcd' })?.role
+  const member = findComponent(scene, { host, name: 'etcd' });
+  return isStopped && isChecked && available === members && member?.role
     ? { rest: `The API still works, and so does the etcd member on ${host}.` }
     : undefined;
 }
 
 /** What losing or regaining an etcd member means for the components that depend on it. */
-function besideMember({ events = [], scene }: Moment, { lead, subject }: Sentence): Wording {
+function besideMember(moment: Moment, { about }: Sentence): Refinement {
+  const { scene } = moment;
   const servers = componentsOf(scene).filter(({ name }) => name === 'kube-apiserver');
-  if (!servers[1] || servers.some(({ problem, status }) => problem ?? status !== 'running'))
-    return undefined;
+  if (!servers[1] || !areServersWell(scene)) return undefined;
   const { available, members } = quorumOf(scene);
-  if (
-    available < members &&
-    findHost(scene, subject)?.role === 'etcd' &&
-    lead.includes('still works')
-  )
-    return { rest: `${formatQuorum(scene)}. Every API server uses the ones left.` };
-  const host = /^etcd on (\S+) is running again$/.exec(lead)?.[1];
-  const isUnaided = events.every((one) => one.subject !== `kube-apiserver on ${host}`);
-  return host && isUnaided && events.some(({ text }) => text.endsWith(`marked ${host} up.`))
-    ? { rest: `Its API server recovered by itself. ${formatQuorum(scene)}.` }
+  if (about.kind === 'power' && about.api === 'works')
+    return available < members && findHost(scene, about.hosts[0])?.role === 'etcd'
+      ? { rest: `${formatMembers(scene)}. Every API server uses the ones left.` }
+      : undefined;
+  if (about.kind !== 'component-back' || about.name !== 'etcd') return undefined;
+  const isUnaided = changesTo(moment, 'kube-apiserver').every(({ host }) => host !== about.host);
+  const isUp = factsOf(moment, 'backend').some((one) => one.host === about.host && one.isUp);
+  return isUnaided && isUp
+    ? { rest: `Its API server recovered by itself. ${formatMembers(scene)}.` }
     : undefined;
 }
 
 /** A member that has just come back is newer than one that's still stopped. */
-function afterMemberStart({ events = [], scene }: Moment, { lead, tone }: Sentence): Wording {
-  if (tone !== 'good' || !/^etcd on \S+ is stopped$/.test(lead)) return undefined;
-  const latest = events.findLast(({ subject }) => subject.startsWith('etcd on '));
-  const host = /^etcd on (\S+) is running\.$/.exec(latest?.text ?? '')?.[1];
-  return host && findComponent(scene, { host, name: 'etcd' })?.status === 'running'
-    ? { lead: `etcd on ${host} is running again` }
+function afterMemberStart(moment: Moment, { about, tone }: Sentence): Refinement {
+  if (tone !== 'good' || about.kind !== 'component' || about.name !== 'etcd') return undefined;
+  if (about.condition !== 'stopped' || about.hosts[1]) return undefined;
+  const latest = changesTo(moment, 'etcd').at(-1);
+  if (latest?.kind !== 'component' || latest.change !== 'running') return undefined;
+  const { host, name } = latest;
+  return findComponent(moment.scene, latest)?.status === 'running'
+    ? { about: { kind: 'component-back', name, host }, lead: `etcd on ${host} is running again` }
     : undefined;
 }
 
-function afterReconnecting({ events = [], scene }: Moment, { lead }: Sentence): Wording {
-  const back = findHost(scene, /^(\S+) is back$/.exec(lead)?.[1]);
+function afterReconnecting(moment: Moment, { about }: Sentence): Refinement {
+  if (about.kind !== 'hosts-back' || about.hosts[1]) return undefined;
+  const back = findHost(moment.scene, about.hosts[0]);
   if (back?.role !== 'balancer') return undefined;
-  const nodes = events
-    .slice(events.findLastIndex(({ subject }) => subject === `power/${back.name}`))
-    .flatMap(({ subject }) => /^stopped\/(.+)/.exec(subject)?.[1] ?? []);
+  const onUs = factsOf(moment, 'power').findLast(({ hosts }) => hosts.includes(back.name))?.atUs;
+  const nodes = factsOf(moment, 'evicted-stopped')
+    .filter(({ atUs }) => atUs >= (onUs ?? Infinity))
+    .map(({ host }) => host);
   return nodes[0]
     ? { rest: `On ${formatHosts(nodes)}, the kubelet reconnected and stopped the evicted pods.` }
     : undefined;
 }
 
-function afterThrottling({ scene, sinceUs = Infinity }: Moment, { lead, tone }: Sentence): Wording {
+function afterThrottling(moment: Moment, { about, tone }: Sentence): Refinement {
+  if (tone !== 'good' || (about.kind !== 'replacement' && about.kind !== 'rollout'))
+    return undefined;
+  const { scene, sinceUs = Infinity } = moment;
   const { apiHistory, apiServers = [] } = scene.cluster ?? {};
   const wasThrottling = apiHistory?.servers.some(
     ({ samples }) => samples.findLast(({ endUs }) => endUs <= sinceUs)?.rejected,
   );
-  const isIdle = apiServers.every(({ load }) => load?.cpu === 0);
-  return wasThrottling && isIdle && tone === 'good' && /replaced|rolled|rollout/.test(lead)
+  return wasThrottling && apiServers.every(({ load }) => load?.cpu === 0)
     ? { rest: 'The load is gone: the API servers are idle, with nothing left to throttle.' }
     : undefined;
 }

@@ -1,7 +1,18 @@
 /* A lost node, from its last heartbeat to the replacement of its pods. */
-import type { NodeState, PodState, Scene } from '../../../../labs/host/protocol/protocol.ts';
-import { findComponent, findHost, linksBetween } from '../../../diagram/scene/scene-queries.ts';
+import type {
+  ComponentState,
+  NodeState,
+  PodState,
+  Scene,
+} from '../../../../labs/host/protocol/protocol.ts';
+import {
+  conditionOf,
+  findComponent,
+  findHost,
+  linksBetween,
+} from '../../../../labs/observers/account/components.ts';
 import { isBarePod } from '../bare-pods.ts';
+import type { NodeStage } from './about.ts';
 import { formatApp, formatWhatWorks } from './outages.ts';
 import {
   formatAppReplicas,
@@ -10,9 +21,18 @@ import {
   formatStatus,
   hostsAre,
   isLive,
+  phrasePods,
+  toPhrase,
   victimsOf,
+  type Phrase,
 } from './phrases.ts';
 import type { Sentence } from './sentence.ts';
+
+/** A sentence about a node, and the component on it that it blames. */
+interface Report extends Phrase, Pick<Sentence, 'rest' | 'tone' | 'victims'> {
+  readonly stage: NodeStage;
+  readonly culprit?: ComponentState | undefined;
+}
 
 /** The default of kube-controller-manager's `--unhealthy-zone-threshold`. */
 const UNHEALTHY_ZONE_THRESHOLD = 0.55;
@@ -24,57 +44,76 @@ export function* nodeFaults(scene: Scene): Generator<Sentence> {
   const lostUs = ({ name }: NodeState): number => findHost(scene, name)?.lostPowerUs ?? 0;
   for (const node of scene.cluster?.nodes.toSorted((a, b) => lostUs(b) - lostUs(a)) ?? []) {
     const { conditions, isReady, name } = node;
-    const cause = findCause(scene, name);
-    if (isReady && !cause) {
-      const lead = `${name} reports ${conditions[0]}`;
+    const silent = findSilentKubelet(scene, name);
+    if (isReady && !silent) {
       // The condition outlasts the load by minutes, and api-servers.ts describes the load itself.
       const isFromLoad =
         conditions.join() === 'MemoryPressure' &&
         scene.cluster!.apiHistory?.servers.some(({ host }) => host === name);
-      if (conditions.length > 0 && !isFromLoad)
-        yield { lead, rest: formatAppReplicas(scene), tone: 'bad', subject: name };
+      if (conditions.length === 0 || isFromLoad) continue;
+      const [lead, rest] = [`${name} reports ${conditions[0]}`, formatAppReplicas(scene)];
+      yield toSentence(scene, name, { stage: 'pressure', lead, rest, tone: 'bad' });
       continue;
     }
     const host = findHost(scene, name);
     const pods = scene.cluster!.pods.filter((pod) => pod.node === name && isMovable(pod));
     // What matters about a control-plane node is the API: see host-faults.ts.
-    const isCutOff = !cause && isPartitioned(scene, name);
+    const isCutOff = !silent && isPartitioned(scene, name);
     if (host?.role === 'control-plane' && (!host.isOn || isCutOff) && pods.length === 0) continue;
     const victims = victimsOf(pods);
     if (!isReady)
-      yield {
-        subject: name,
-        victims,
-        ...describeNotReady(scene, name, pods, isCutOff ? 'the network is partitioned' : cause),
-      };
+      yield toSentence(scene, name, { victims, ...describeNotReady(scene, name, pods) });
     else if (host?.isOn) {
-      const lead = cause!.replace(/^its (\w+)/, `The $1 on ${name}`);
+      const lead = `The kubelet on ${name} ${formatStatus(scene, silent!)}`;
       const rest = 'Its containers keep running, but restarts, logs and exec don’t work.';
-      yield { lead, rest, tone: 'bad', subject: `${name}/kubelet` };
+      const report = { stage: 'unnoticed', culprit: silent, lead, rest, tone: 'bad' } as const;
+      yield { ...toSentence(scene, name, report), place: { host: name, name: 'kubelet' } };
     } else {
       const rest =
         formatBarePods(pods.filter(isBarePod)) ??
         'It’s listed as Ready until its heartbeat times out.';
-      yield { lead: `${name} lost power`, rest, tone: 'waiting', subject: name, victims };
+      const phrase = toPhrase(`${name} lost power`);
+      yield toSentence(scene, name, {
+        stage: 'unnoticed',
+        ...phrase,
+        rest,
+        tone: 'waiting',
+        victims,
+      });
     }
   }
 }
 
-/** Why a node sends no heartbeats, as a clause. */
-function findCause(scene: Scene, host: string): string | undefined {
-  const kubelet = findComponent(scene, { host, name: 'kubelet' });
-  if (!kubelet || /running|starting|absent/.test(kubelet.status)) return undefined;
-  return kubelet.status === 'off' ? 'it’s powered off' : `its kubelet ${formatStatus(kubelet)}`;
+function toSentence(scene: Scene, host: string, { culprit, stage, ...words }: Report): Sentence {
+  const cause = culprit && { name: culprit.name, condition: conditionOf(scene, culprit) };
+  return { about: { kind: 'node', host, stage, cause }, place: { host }, ...words };
 }
 
-/** A control-plane node's kubelet uses only the API server beside it. */
-function findLocalCause(scene: Scene, host: string): string | undefined {
+/** The node's kubelet, if it sends no heartbeats. */
+function findSilentKubelet(scene: Scene, host: string): ComponentState | undefined {
+  const kubelet = findComponent(scene, { host, name: 'kubelet' });
+  return kubelet && !/running|starting|absent/.test(kubelet.status) ? kubelet : undefined;
+}
+
+/** Why a node is NotReady, as a clause, and the component that this names. */
+function findReason(scene: Scene, host: string): [reason?: string, culprit?: ComponentState] {
+  const blame = (noun: string, one: ComponentState): [string, ComponentState] => [
+    `${noun} ${formatStatus(scene, one)}`,
+    one,
+  ];
+  const silent = findSilentKubelet(scene, host);
+  if (silent) return silent.status === 'off' ? ['it’s powered off'] : blame('its kubelet', silent);
+  if (isPartitioned(scene, host)) return ['the network is partitioned'];
+  // A control-plane node's kubelet uses only the API server beside it.
   const member = findComponent(scene, { host, name: 'etcd' });
-  if (member?.problem === 'other cluster') return `its etcd ${formatStatus(member)}`;
+  if (member?.problem === 'other cluster') return blame('its etcd', member);
   const server = findComponent(scene, { host, name: 'kube-apiserver' });
-  return server && /frozen|stopped/.test(server.status)
-    ? `its API server ${formatStatus(server)}`
-    : undefined;
+  if (server && /frozen|stopped/.test(server.status)) return blame('its API server', server);
+  const kubelet = findComponent(scene, { host, name: 'kubelet' });
+  if (!kubelet?.problem) return [];
+  // The runtime loads the CNI config, and the kubelet only passes on that it couldn't.
+  const isCni = kubelet.problem === 'no CNI config' || kubelet.problem === 'no CNI yet';
+  return blame(isCni ? 'containerd' : 'its kubelet', kubelet);
 }
 
 function isPartitioned(scene: Scene, host: string): boolean {
@@ -96,26 +135,21 @@ function formatBarePods(pods: readonly PodState[]): string | undefined {
   return `${formatPods(pods, 'has', 'have')} no controller, so nothing will replace ${them}.`;
 }
 
-function describeNotReady(
-  scene: Scene,
-  name: string,
-  pods: readonly PodState[],
-  cause: string | undefined,
-): Sentence {
+function describeNotReady(scene: Scene, name: string, pods: readonly PodState[]): Report {
   const { nodes } = scene.cluster!;
   const problem = findComponent(scene, { host: name, name: 'kubelet' })?.problem;
-  // The runtime loads the CNI config, and the kubelet only passes on that it couldn't.
-  const owner = problem?.includes('CNI') ? 'containerd' : 'its kubelet';
-  const reason = cause ?? findLocalCause(scene, name) ?? (problem && `${owner} has ${problem}`);
-  const lead = `${name} is NotReady${reason ? `: ${reason}` : ''}`;
+  const [reason, culprit] = findReason(scene, name);
+  const state = `${name} is NotReady`;
+  const phrase = reason ? { lead: `${state}: ${reason}` } : toPhrase(state);
+  const report = { stage: 'not-ready', culprit, ...phrase } as const;
   const unheard = pods.every(isLive) && describeUnheard(scene, name);
   if (unheard) return unheard;
   if (pods.length === 0)
-    return { lead, rest: formatAppReplicas(scene) || formatWhatWorks(scene), tone: 'good' };
+    return { ...report, rest: formatAppReplicas(scene) || formatWhatWorks(scene), tone: 'good' };
   const bare = formatBarePods(pods);
   if (problem === 'no runtime' && bare && pods.every(({ isRunning }) => isRunning))
-    return { lead, rest: 'Its containers keep running.', tone: 'bad' };
-  if (bare) return { lead, rest: bare, tone: 'bad' };
+    return { ...report, rest: 'Its containers keep running.', tone: 'bad' };
+  if (bare) return { ...report, rest: bare, tone: 'bad' };
   const stranded = pods.filter(isLive);
   if (stranded.length === 0) return describeEviction(scene, name, pods);
   const isDue = stranded.some(({ evictionUs }) => evictionUs !== undefined);
@@ -128,7 +162,8 @@ function describeNotReady(
     down / nodes.length >= UNHEALTHY_ZONE_THRESHOLD
   ) {
     const rest = 'The node controller suspects a network problem, and stops evicting pods.';
-    return { lead: `${down} of ${nodes.length} nodes are NotReady`, rest, tone: 'bad' };
+    const most = toPhrase(`${down} of ${nodes.length} nodes are NotReady`);
+    return { stage: 'evictions-paused', ...most, rest, tone: 'bad' };
   }
   const hasDaemon = scene.cluster!.pods.some(
     (pod) =>
@@ -142,15 +177,15 @@ function describeNotReady(
   if (stranded.some(({ isRunning }) => isRunning)) rest = `Its pods still run, and ${fate}.`;
   else if (isDue && scene.health?.app?.level === 'up')
     rest = `Its pods are down, and await eviction. ${formatApp(scene)}`;
-  return { lead, rest, tone: 'waiting' };
+  return { ...report, stage: isDue ? 'eviction-due' : 'not-ready', rest, tone: 'waiting' };
 }
 
 /** A kubelet stays connected to an API server that has lost its etcd member. */
-function describeUnheard(scene: Scene, name: string): Sentence | undefined {
+function describeUnheard(scene: Scene, name: string): Report | undefined {
   const { components, nodes } = scene.cluster!;
   const hosts = nodes.flatMap(({ isReady, name: host }) => {
-    const { problem = 'no API', status } = findComponent(scene, { host, name: 'kubelet' }) ?? {};
-    const isWorking = status === 'running' && problem === 'no API' && !isPartitioned(scene, host);
+    const { problem, status } = findComponent(scene, { host, name: 'kubelet' }) ?? {};
+    const isWorking = status === 'running' && !problem && !isPartitioned(scene, host);
     return !isReady && isWorking ? host : [];
   });
   const member = components.find(
@@ -159,18 +194,21 @@ function describeUnheard(scene: Scene, name: string): Sentence | undefined {
   );
   if (!member || !hosts.includes(name)) return undefined;
   return {
-    lead: `${hostsAre(hosts)} NotReady: etcd on ${member.host} ${formatStatus(member)}`,
+    stage: 'unheard',
+    lead: `${hostsAre(hosts)} NotReady: etcd on ${member.host} ${formatStatus(scene, member)}`,
     rest: 'Heartbeats still go to its API server, and fail.',
     tone: 'bad',
   };
 }
 
-function describeEviction(scene: Scene, name: string, old: readonly PodState[]): Sentence {
+function describeEviction(scene: Scene, name: string, old: readonly PodState[]): Report {
   const fate = old.some(({ isEvicted }) => isEvicted) ? 'evicted' : 'deleted';
-  const lead = `The pods on ${name} were ${fate}`;
+  const gone = toPhrase(`pods on ${name} were ${fate}`, 'The');
   if (old.some(({ owner }) => owner?.kind === 'StatefulSet')) {
+    const stuck = `Terminating on ${name}, which is NotReady`;
     return {
-      lead: `${formatPods(old, 'stays', 'stay')} Terminating on ${name}, which is NotReady`,
+      stage: 'evicted',
+      ...phrasePods(old, `stays ${stuck}`, `stay ${stuck}`),
       rest: 'A StatefulSet replaces a pod only once the old one is gone from the API.',
       tone: 'bad',
     };
@@ -181,23 +219,40 @@ function describeEviction(scene: Scene, name: string, old: readonly PodState[]):
     (pod) => pod.owner && isLive(pod) && owners.has(ownerOf(pod)),
   );
   if (others.length === 0)
-    return { lead, rest: 'They stay Terminating until it returns.', tone: 'waiting' };
+    return {
+      stage: 'evicted',
+      ...gone,
+      rest: 'They stay Terminating until it returns.',
+      tone: 'waiting',
+    };
   if (others.some(({ rejections }) => rejections)) {
     const hasWorker = scene.machines.some(({ isOn, role }) => role === 'worker' && isOn);
     const rest = 'The replacement pods stay Pending: no node can take them.';
-    return { lead: hasWorker ? lead : 'No worker is left', rest, tone: 'bad' };
+    const phrase = hasWorker ? gone : toPhrase('worker is left', 'No');
+    return { stage: 'replacing', ...phrase, rest, tone: 'bad' };
   }
   if (!others.every(({ isReady }) => isReady))
-    return { lead, rest: 'Their replacements aren’t ready yet.', tone: 'waiting' };
+    return {
+      stage: 'replacing',
+      ...gone,
+      rest: 'Their replacements aren’t ready yet.',
+      tone: 'waiting',
+    };
   const bare = old.filter(isBarePod);
   const running = `Replacements run on ${formatHosts(others.map(({ node }) => node))}`;
   if (old.every(({ isRunning }) => isRunning)) {
     const rest = `Only the kubelet can stop them. ${running}.`;
-    return { lead: `${lead}, but still run`, rest, tone: 'good', victims: [] };
+    return {
+      stage: 'replaced',
+      lead: `${gone.lead}, but still run`,
+      rest,
+      tone: 'good',
+      victims: [],
+    };
   }
   const rest =
     bare.length > 0
       ? `${running}. ${formatPods(bare, 'is lost: it has', 'are lost: they have')} no controller.`
       : `${running}, and the old pods stay Terminating.`;
-  return { lead, rest, tone: 'good', victims: [] };
+  return { stage: 'replaced', ...gone, rest, tone: 'good', victims: [] };
 }

@@ -1,12 +1,15 @@
 /* What an administrator did in this step. It outranks the restarts and elections that follow it. */
 import type { EventRanks } from '../../../../labs/host/protocol/history.ts';
 import type { Operation, OperationKind } from '../../../../labs/host/protocol/protocol.ts';
+import { componentsOf, findComponent } from '../../../../labs/observers/account/components.ts';
+import type { EventFact } from '../../../../labs/observers/account/event-shape.ts';
+import { formatEvent } from '../../../../labs/observers/account/event-wording.ts';
 import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
-import { componentsOf, findComponent } from '../../../diagram/scene/scene-queries.ts';
 import { plural } from '../../../ui/plural.ts';
 import { formatVersions } from './api-servers.ts';
-import { formatHosts, formatQuorum } from './phrases.ts';
-import type { Moment, Sentence, TimedEvent } from './sentence.ts';
+import { factsOf } from './events.ts';
+import { formatHosts, formatMembers, isApiUp } from './phrases.ts';
+import { isUntaught, news, type Moment, type Sentence, type TimedEvent } from './sentence.ts';
 
 export type Words = readonly [lead: string, rest: string] | undefined;
 export type Wordings = Partial<Record<OperationKind, (moment: Moment, done: Operation) => Words>>;
@@ -14,14 +17,14 @@ export type Wordings = Partial<Record<OperationKind, (moment: Moment, done: Oper
 const CAUSE: EventRanks['cause'] = 4;
 /** An event is noticed up to a second late. */
 const LAG_US = 1_000_000;
-/** Subjects that change because of an operation, or as the next part of the same procedure. */
-const AFTERMATH: Partial<Record<OperationKind, RegExp>> = {
-  restore: / on /,
-  'bumped-restore': / on /,
-  manifest: / on /,
-  'add-member': / on /,
-  'remove-member': / on |^(power|reset|node)\//,
-  init: /^service\/default\/kubernetes$/,
+const RESTARTS = ['component', 'manifest'] as const;
+/** What changes because of an operation, or as the next part of the same procedure. */
+const AFTERMATH: Partial<Record<OperationKind, readonly EventFact['kind'][]>> = {
+  restore: RESTARTS,
+  'bumped-restore': RESTARTS,
+  manifest: RESTARTS,
+  'add-member': RESTARTS,
+  'remove-member': [...RESTARTS, 'power', 'reset', 'node'],
 };
 
 const WORDINGS: Wordings = {
@@ -35,11 +38,11 @@ const WORDINGS: Wordings = {
   defragment: describeDefragmentation,
   'add-member': ({ scene }, { detail }) => [
     `${detail} was added to etcd as a new member`,
-    `${formatQuorum(scene)}.`,
+    `${formatMembers(scene)}.`,
   ],
   'remove-member': ({ scene }, { detail }) => [
     `${detail ? `${detail}’s` : 'An'} etcd member was removed, so a new one can take its place`,
-    `${formatQuorum(scene)}.`,
+    `${formatMembers(scene)}.`,
   ],
   init: describeInit,
   join: describeJoin,
@@ -98,18 +101,20 @@ export function describeOperation(moment: Moment, wordings = WORDINGS): Sentence
   );
   if (isOutdone && !/init|defragment|remove-member/.test(done.kind)) return undefined;
   const words = wordings[done.kind]!(moment, done);
-  if (!words || moment.untaught?.some(({ pattern }) => pattern.test(words.join(' '))))
-    return undefined;
-  return { lead: words[0], rest: words[1], tone: 'good' };
+  if (!words || isUntaught(moment, ...words)) return undefined;
+  return news({ kind: 'operation', operation: done }, ...words);
 }
 
-function supersedes({ atUs, pod, rank, subject }: TimedEvent, { endUs, kind }: Operation): boolean {
-  if (atUs <= endUs + (subject.startsWith('taint/') ? LAG_US : 0)) return false;
-  // The restore itself drops the pods that are newer than its snapshot.
-  if (pod?.change === 'deleted' && kind.endsWith('restore')) return false;
-  if (pod) return pod.namespace !== 'kube-system' && pod.change !== 'assigned';
-  if (subject.includes('/kube-system/') || AFTERMATH[kind]?.test(subject)) return false;
-  return rank === CAUSE || subject.startsWith('taint/');
+function supersedes({ atUs, fact, rank }: TimedEvent, { endUs, kind }: Operation): boolean {
+  if (atUs <= endUs + (fact.kind === 'taint' ? LAG_US : 0)) return false;
+  if ('namespace' in fact && fact.namespace === 'kube-system') return false;
+  if (fact.kind === 'pod') {
+    // The restore itself drops the pods that are newer than its snapshot.
+    if (fact.change === 'deleted') return !kind.endsWith('restore');
+    return fact.change === 'created' || fact.change === 'restarted';
+  }
+  if (kind === 'init' && fact.kind === 'service' && fact.name === 'kubernetes') return false;
+  return !AFTERMATH[kind]?.includes(fact.kind) && (rank === CAUSE || fact.kind === 'taint');
 }
 
 function describeKey(_: Moment, { detail }: Operation): Words {
@@ -123,21 +128,27 @@ function describeKey(_: Moment, { detail }: Operation): Words {
 }
 
 function describeRestore(moment: Moment, { endUs, kind }: Operation): Words {
-  const later = moment.events?.filter(({ atUs }) => atUs > endUs) ?? [];
   const hosts = formatOperated(moment, kind);
-  if (!later.some(({ text }) => text.startsWith('etcd has quorum')))
+  if (!factsOf(moment, 'quorum').some(({ atUs, change }) => atUs > endUs && change === 'regained'))
     return [`A snapshot was restored to a data directory on ${hosts}`, ''];
-  const stop = later.findLast(({ subject }) => subject.startsWith('orphan-stop/'));
+  const stop = factsOf(moment, 'orphan-stopped').findLast(({ atUs }) => atUs > endUs);
   return kind === 'restore'
-    ? [`etcd was restored from a snapshot on ${hosts}`, `${formatQuorum(moment.scene)}.`]
-    : ['etcd was restored with a bumped revision, so watchers list again', stop?.text ?? ''];
+    ? [`etcd was restored from a snapshot on ${hosts}`, `${formatMembers(moment.scene)}.`]
+    : [
+        'etcd was restored with a bumped revision, so watchers list again',
+        stop ? `${formatEvent(stop)}.` : '',
+      ];
 }
 
 function describeDefragmentation(moment: Moment, { endUs }: Operation): Words {
   const isCompacted = operationsOf(moment, 'compact').some((one) => one.endUs < endUs);
   const lead = `etcd was ${isCompacted ? 'compacted and ' : ''}defragmented`;
-  return moment.events?.some(({ atUs, subject }) => subject === 'alarm' && atUs > endUs)
-    ? [`${lead}, and its NOSPACE alarm was cleared`, 'Writes work again.']
+  const alarm = factsOf(moment, 'alarm').at(-1);
+  return alarm && alarm.atUs > endUs && !alarm.isRaised
+    ? [
+        `${lead}, and its NOSPACE alarm was cleared`,
+        isApiUp(moment.scene) ? 'Writes work again.' : '',
+      ]
     : [lead, 'Its file no longer holds free space.'];
 }
 
@@ -172,11 +183,11 @@ function describeJoin(moment: Moment): Words {
       'The kubelet used a bootstrap token to get its own client certificate.',
     ];
   const lead = `${formatHosts(planes)} joined the control plane`;
-  if (!members[0]) return [`${lead}, and added no etcd member`, `${formatQuorum(scene)}.`];
+  if (!members[0]) return [`${lead}, and added no etcd member`, `${formatMembers(scene)}.`];
   const etcd = quorumOf(scene);
-  const spare = etcd.available - Math.floor(etcd.members / 2) - 1;
+  const spare = etcd.available - etcd.needed;
   const margin = spare > 0 ? `, so it survives ${plural(spare, 'failure')}` : '';
-  return [`${lead} and etcd`, `${formatQuorum(scene)}${margin}.`];
+  return [`${lead} and etcd`, `${formatMembers(scene)}${margin}.`];
 }
 
 function describeUpgrade({ scene }: Moment, { host }: Operation): Words {

@@ -2,15 +2,25 @@ import type {
   ComponentState,
   PodState,
   Scene,
+  ServiceState,
   WorkloadState,
 } from '../../../../labs/host/protocol/protocol.ts';
+import {
+  conditionOf,
+  findLeader,
+  formatCondition,
+} from '../../../../labs/observers/account/components.ts';
+import type { Named, NamedWorkload } from '../../../../labs/observers/account/event-shape.ts';
+import { qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
 import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
-import * as wording from '../../../../labs/observers/account/wording.ts';
+import { formatAppName, formatQuorum } from '../../../../labs/observers/account/wording.ts';
 import { formatList } from '../../../ui/format-list.ts';
 import { plural } from '../../../ui/plural.ts';
-import { isAside, isDrawn, type Moment } from './sentence.ts';
+import { factsOf } from './events.ts';
+import { isAside, isDrawn, type Moment, type Sentence } from './sentence.ts';
 
-type Named = Pick<PodState, 'namespace' | 'name'>;
+/** A lead that can also follow a colon. */
+export type Phrase = Pick<Sentence, 'lead' | 'clause'>;
 
 const NAMES_MAX = 3;
 const COMPONENT_NOUNS: Readonly<Record<string, string>> = {
@@ -26,20 +36,28 @@ export function componentName({ name }: ComponentState): string {
   return COMPONENT_NOUNS[name] ?? name;
 }
 
-/** `shop` in the default namespace, `kube-system/coredns` in any other. */
-export function qualifiedName({ name, namespace }: Named): string {
-  return namespace === 'default' || namespace === '' ? name : `${namespace}/${name}`;
-}
-
 /** Drops the ReplicaSet's hash, as the diagram does. */
 export function podName(pod: Named & Pick<PodState, 'replicaSet'>): string {
   const name = qualifiedName(pod);
   return pod.replicaSet ? name.replace(/-[a-z\d]{6,10}(?=-[^-]+$)/, '') : name;
 }
 
+/** @param opening A first word that has a capital only because it comes first. */
+export function toPhrase(words: string, opening?: 'The' | 'No' | 'Pod'): Phrase {
+  return opening
+    ? { lead: `${opening} ${words}`, clause: `${opening.toLowerCase()} ${words}` }
+    : { lead: words, clause: words };
+}
+
 /** `Pod web stays`, or `2 pods stay`. */
+export function phrasePods(pods: readonly PodState[], one: string, many: string): Phrase {
+  return pods.length === 1
+    ? toPhrase(`${podName(pods[0]!)} ${one}`, 'Pod')
+    : toPhrase(`${pods.length} pods ${many}`);
+}
+
 export function formatPods(pods: readonly PodState[], one: string, many: string): string {
-  return pods.length === 1 ? `Pod ${podName(pods[0]!)} ${one}` : `${pods.length} pods ${many}`;
+  return phrasePods(pods, one, many).lead;
 }
 
 export function formatHosts(hosts: readonly (string | undefined)[]): string {
@@ -52,25 +70,13 @@ export function hostsAre(hosts: readonly string[]): string {
 }
 
 /** A predicate: `is stopped`. */
-export function formatStatus({ problem, status }: ComponentState): string {
-  if (problem === 'cert expired') return 'is using an expired certificate';
-  if (problem === 'shutting down') return 'is shutting down';
-  if (problem === 'other cluster') return 'is a separate cluster';
-  if (problem === 'wiped') return 'was wiped, but is still a member';
-  if (status === 'crashing')
-    return problem ? `can’t start: ${problem}` : 'is restarting after an exit';
-  if (problem === 'not ready') return 'isn’t ready';
-  if (status === 'running' && problem?.startsWith('no ')) return `has ${problem}`;
-  if (status === 'running' || status === 'absent') return `isn’t working: ${problem}`;
-  return status === 'off' ? 'is powered off' : `is ${status}`;
+export function formatStatus(scene: Scene, component: ComponentState): string {
+  return formatCondition(conditionOf(scene, component));
 }
 
-export function formatQuorum(scene: Scene): string {
-  return wording.formatQuorum(quorumOf(scene));
-}
-
-export function appName(name: string): string {
-  return name === 'shop' ? 'shop' : `${name} app`;
+/** `etcd has 2 of 3 members, and needs 2`. */
+export function formatMembers(scene: Scene): string {
+  return formatQuorum(quorumOf(scene));
 }
 
 export function appWorkload({ cluster, health }: Scene): WorkloadState | undefined {
@@ -118,39 +124,73 @@ export function formatReplicas(scene: Scene, workload: WorkloadState): string {
 /** A sentence about the application's replicas, or nothing if it has none. */
 export function formatAppReplicas(scene: Scene): string {
   const app = appWorkload(scene);
-  return app ? `The ${appName(app.name)} has ${formatReplicas(scene, app)}.` : '';
+  return app ? `The ${formatAppName(app.name)} has ${formatReplicas(scene, app)}.` : '';
 }
 
-/** `The API still works`, unless it had lost etcd's quorum earlier in the step. */
-export function formatWorks({ events = [], scene }: Moment): string {
-  const regained = events.findLast(({ text }) => text.startsWith('etcd has quorum'));
-  const isBack =
-    regained &&
-    !events.some(
-      ({ atUs, text }) =>
-        atUs > regained.atUs && /(powered off|stopped|shutting down)\.$/.test(text),
-    );
-  if (scene.cluster) return isBack ? 'The API is back' : 'The API still works';
-  return isBack ? 'Writes work again' : 'Writes still work';
+/** No sentence may say that the API works, or that etcd takes writes, without this. */
+export function isApiUp({ health }: Scene): boolean {
+  return health?.api?.level === 'up' && !health.api.isElecting;
 }
 
-/** Empty unless the controller manager's Lease changed hands in this step, and it's drawn. */
-export function formatTakeover(moment: Moment): string {
-  const { events = [], scene, untaught } = moment;
-  const name = 'kube-controller-manager';
-  const leader = scene.cluster?.components.find(
-    (one) => one.name === name && one.role === 'leader',
+export function formatStillWorks({ cluster }: Scene): string {
+  return cluster ? 'The API still works' : 'Writes still work';
+}
+
+/** Whether etcd regained its quorum in this step, and nothing has been stopped since. */
+export function isApiBack(moment: Moment): boolean {
+  const regained = factsOf(moment, 'quorum').findLast(({ change }) => change === 'regained');
+  const stops = factsOf(moment, 'power', 'component').filter((one) =>
+    one.kind === 'power' ? !one.isOn : one.change === 'stopped' || one.change === 'shutting-down',
   );
-  const hasMoved = events.some(({ subject }) => subject === `leader/${name}`);
-  return leader && hasMoved && isDrawn(moment, name) && !isAside('Lease', untaught)
-    ? `The controller manager on ${leader.host} took over.`
-    : '';
+  return regained !== undefined && stops.every(({ atUs }) => atUs <= regained.atUs);
+}
+
+/** Undefined unless the API is up. */
+export function formatWorks(moment: Moment): string | undefined {
+  const { scene } = moment;
+  if (!isApiUp(scene)) return undefined;
+  if (!isApiBack(moment)) return formatStillWorks(scene);
+  return scene.cluster ? 'The API is back' : 'Writes work again';
+}
+
+/** The host that took the controller manager's Lease in this step, if that's drawn and taught. */
+export function findSuccessor(moment: Moment): string | undefined {
+  const name = 'kube-controller-manager';
+  const hasMoved = factsOf(moment, 'leader').some((one) => one.name === name);
+  return hasMoved && isDrawn(moment, name) && !isAside('Lease', moment.untaught)
+    ? findLeader(moment.scene, name)?.host
+    : undefined;
+}
+
+/** Empty if there's no successor. */
+export function formatTakeover(moment: Moment): string {
+  const host = findSuccessor(moment);
+  return host ? `The controller manager on ${host} took over.` : '';
+}
+
+export function findService(
+  { cluster }: Scene,
+  { name, namespace }: Named,
+): ServiceState | undefined {
+  return cluster?.services.find((one) => one.name === name && one.namespace === namespace);
+}
+
+export function formatEndpoints({ endpoints, type }: ServiceState): string {
+  if (type === 'ExternalName') return 'It’s a DNS alias, with no endpoints.';
+  return `It has ${plural(endpoints.filter(({ isReady }) => isReady).length, 'ready endpoint')}.`;
+}
+
+export function findWorkload({ cluster }: Scene, wanted: NamedWorkload): WorkloadState | undefined {
+  return cluster?.workloads.find(
+    ({ kind, name, namespace }) =>
+      kind === wanted.type && name === wanted.name && namespace === wanted.namespace,
+  );
 }
 
 export function victimsOf(pods: readonly PodState[]): string[] {
   return pods.map(({ name, owner }) => owner?.name ?? name);
 }
 
-export function subjectOf({ host, name }: ComponentState): string {
-  return `${host}/${name}`;
+export function placeOf({ host, name }: ComponentState): NonNullable<Sentence['place']> {
+  return { host, name };
 }

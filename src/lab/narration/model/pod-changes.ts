@@ -1,46 +1,59 @@
 /* A pod that was created, restarted, deleted or replaced. */
 import type { PodState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import type { FactOf } from '../../../../labs/observers/account/event-shape.ts';
+import {
+  formatEvent,
+  formatPodGroup,
+  qualifiedName,
+} from '../../../../labs/observers/account/event-wording.ts';
 import { formatList } from '../../../ui/format-list.ts';
-import { actionsOf, isAccepted } from './actions.ts';
+import type { About } from './about.ts';
+import { actionsOf, isAccepted, isUpdate } from './actions.ts';
 import { formatAdmission } from './api-servers.ts';
+import { changesTo, factsOf } from './events.ts';
 import { operationsOf } from './operations.ts';
-import { formatHosts, isLive, podName, qualifiedName } from './phrases.ts';
-import { isAside, LAG_US, news, type Moment, type Sentence, type TimedEvent } from './sentence.ts';
+import { formatHosts, isLive, podName } from './phrases.ts';
+import { isAside, LAG_US, news, type Moment, type Sentence } from './sentence.ts';
 
 /** How long a kubelet can take to catch up with an API server that has just started. */
 const REPORT_US = 20_000_000;
 const SERVICE_NAMES_MAX = 2;
+const REPLACEMENT = { kind: 'replacement' } as const;
 
-export function describePod(moment: Moment, { atUs, pod, text }: TimedEvent): Sentence | undefined {
-  const { events = [], scene, untaught } = moment;
-  const { change, count, name, namespace, owner, replicaSet } = pod!;
-  if (isAside(text, untaught)) return undefined;
+export function describePod(
+  moment: Moment,
+  fact: FactOf<'pod'>,
+  atUs: number,
+): Sentence | undefined {
+  const { scene, untaught } = moment;
+  const { change, count, name, namespace, owner, replicaSet } = fact;
+  if (isAside(formatEvent(fact), untaught)) return undefined;
+  const about = { kind: 'event', fact } as const;
   const pods =
     scene.cluster?.pods.filter((one) => one.namespace === namespace && !one.isOrphan) ?? [];
   const now = pods.find((one) => one.name === name);
   if (change === 'restarted' && now && namespace !== 'kube-system') {
     // A kubelet reports the restarts that happened during an outage once the API is back.
-    const isLate = events.some(
-      (one) => one.subject.startsWith('kube-apiserver on ') && one.atUs > atUs - REPORT_US,
-    );
+    const isLate = changesTo(moment, 'kube-apiserver').some((one) => one.atUs > atUs - REPORT_US);
     if (isLate) return undefined;
     return news(
+      about,
       `The kubelet on ${now.node} restarted a container in ${podName(now)}`,
       'It’s the same pod, but a new container with a fresh filesystem.',
     );
   }
-  if (change === 'created' && now && !owner)
+  if (fact.change === 'created' && now && !owner)
     return count > 1
-      ? news(text.replace(', with no node yet', ''))
-      : describeCreation(moment, now, atUs);
+      ? news(about, fact.node ? formatEvent(fact) : `${formatPodGroup(fact)} were created`)
+      : describeCreation(moment, about, now, atUs);
   if (change !== 'deleted' || isRolledBack(moment, atUs)) return undefined;
   if (!owner) {
     // A pod whose workload was deleted first only looks like a bare one.
-    const isCollected = events.some(
-      (one) => one.text.endsWith('gone from the API.') && Math.abs(one.atUs - atUs) < LAG_US,
+    const isCollected = factsOf(moment, 'workload', 'service').some(
+      (one) => one.change === 'gone' && Math.abs(one.atUs - atUs) < LAG_US,
     );
     if (isCollected || replicaSet) return undefined;
-    return news(text, count > 1 ? '' : formatDeletion(scene, now));
+    return news(about, formatEvent(fact), count > 1 ? '' : formatDeletion(scene, now));
   }
   // A pod that a rollout or a scale-down removed has no successor in its ReplicaSet.
   const added = pods.filter(
@@ -52,12 +65,12 @@ export function describePod(moment: Moment, { atUs, pod, text }: TimedEvent): Se
   );
   if (added.length === 0) return undefined;
   const newest = added.sort((a, b) => b.createdUs - a.createdUs).slice(0, count);
-  const kept = count === 1 && describeKeptClaim(scene, podName(pod!), newest[0]!);
+  const kept = count === 1 && describeKeptClaim(scene, podName(fact), newest[0]!);
   if (kept) return kept;
-  return describeReplacement(count > 1 ? `${count} pods were` : `${podName(pod!)} was`, newest);
+  return describeReplacement(count > 1 ? `${count} pods were` : `${podName(fact)} was`, newest);
 }
 
-function describeCreation(moment: Moment, pod: PodState, atUs: number): Sentence {
+function describeCreation(moment: Moment, about: About, pod: PodState, atUs: number): Sentence {
   const { isFinished, isReady, isRunning, name, node } = pod;
   const unready = isFinished ? 'It has exited' : isRunning ? 'It’s not yet ready' : 'It’s starting';
   const state = isReady ? 'It’s running' : unready;
@@ -65,27 +78,27 @@ function describeCreation(moment: Moment, pod: PodState, atUs: number): Sentence
     (one) => one.request === `create pods/${name}/binding` && isAccepted(one),
   );
   if (isBound && node)
-    return news(`Your Binding assigned pod ${podName(pod)} to ${node}`, `${state} there.`);
+    return news(about, `Your Binding assigned pod ${podName(pod)} to ${node}`, `${state} there.`);
   const service = formatServices(moment.scene, pod);
   const joined = isReady && service ? `, and its labels put it in ${service}` : '';
   if (node && hasWaitedForNode(moment, pod, atUs))
-    return news(`Pod ${podName(pod)} was scheduled`, `${state} on ${node}${joined}.`);
+    return news(about, `Pod ${podName(pod)} was scheduled`, `${state} on ${node}${joined}.`);
+  const isUpdated = actionsOf(moment).some(
+    (one) => one.atUs > atUs && one.kind === 'Pod' && one.name === name && isUpdate(one),
+  );
   return news(
-    `Pod ${podName(pod)} was created`,
+    about,
+    `Pod ${podName(pod)} was ${isUpdated ? 'updated' : 'created'}`,
     formatAdmission(moment.scene, atUs - LAG_US, atUs) ||
       (node ? `${state} on ${node}${joined}.` : 'It has no node yet.'),
   );
 }
 
 /** By the time such a pod gets a node, “was created” would read as if it had been recreated. */
-function hasWaitedForNode({ events = [] }: Moment, pod: PodState, createdUs: number): boolean {
-  return events.some(
-    (event) =>
-      event.pod?.change === 'assigned' &&
-      event.pod.name === pod.name &&
-      event.pod.namespace === pod.namespace &&
-      event.atUs > createdUs + LAG_US,
-  );
+function hasWaitedForNode(moment: Moment, pod: PodState, createdUs: number): boolean {
+  return factsOf(moment, 'pod')
+    .filter(({ atUs, change }) => change === 'assigned' && atUs > createdUs + LAG_US)
+    .some(({ name, namespace }) => name === pod.name && namespace === pod.namespace);
 }
 
 /** The Services that list the pod as an endpoint, and agree on whether it's ready, or nothing. */
@@ -126,17 +139,19 @@ function describeKeptClaim({ cluster }: Scene, old: string, pod: PodState): Sent
   if (!claim || !pod.isReady || claim.name.startsWith(`${pod.name}-`)) return undefined;
   if (old === podName(pod))
     return news(
+      REPLACEMENT,
       `The ${pod.owner!.kind} replaced ${old}`,
       `The new pod has the same name, and the same claim: ${claim.name}.`,
     );
   return news(
+    REPLACEMENT,
     `${old} was replaced, but its volume was kept`,
     `${podName(pod)} mounts the same claim${node ? ` on ${node}, where the data is` : ''}.`,
   );
 }
 
-/** @param subject The deleted pods, and their verb: `shop-x7k2p was`. */
-export function describeReplacement(subject: string, added: readonly PodState[]): Sentence {
+/** @param deleted The deleted pods, and their verb: `shop-x7k2p was`. */
+function describeReplacement(deleted: string, added: readonly PodState[]): Sentence {
   const first = added[0]!;
   const isOne = added.length === 1;
   const kind = first.replicaSet ? 'ReplicaSet' : first.owner?.kind;
@@ -145,7 +160,12 @@ export function describeReplacement(subject: string, added: readonly PodState[])
   const nodes = formatHosts(added.map(({ node }) => node));
   const they = isOne ? 'It’s' : 'They’re';
   if (added.every(({ isReady }) => isReady))
-    return news(`${subject} replaced`, `${created} ${they} now running on ${nodes}.`);
+    return news(REPLACEMENT, `${deleted} replaced`, `${created} ${they} now running on ${nodes}.`);
   const rest = `${created} ${they} ${nodes ? `starting on ${nodes}` : 'waiting for a node'}.`;
-  return { lead: `${subject} deleted`, rest, tone: first.rejections ? 'bad' : 'waiting' };
+  return {
+    about: REPLACEMENT,
+    lead: `${deleted} deleted`,
+    rest,
+    tone: first.rejections ? 'bad' : 'waiting',
+  };
 }

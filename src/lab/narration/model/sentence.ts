@@ -1,15 +1,21 @@
 import type { ClusterEvent } from '../../../../labs/host/protocol/history.ts';
-import type { Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
+import type { ComponentName, Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
 import type { Term } from '../../essentials/terms.ts';
+import type { About } from './about.ts';
 
 export interface Sentence {
+  readonly about: About;
   /** The part in bold, without its period. */
   readonly lead: string;
   readonly rest: string;
+  /** The lead as it reads after a colon, if it can explain an app's outage there. */
+  readonly clause?: string | undefined;
+  /** Set if its words count pods that are still starting. It stays the same while they do. */
+  readonly gist?: string;
   /** 'good' includes a fault that the cluster has survived. */
   readonly tone: 'good' | 'waiting' | 'bad';
-  /** The host or `HOST/COMPONENT` that's lost or broken. */
-  readonly subject?: string;
+  /** The host or the component that's lost or broken. */
+  readonly place?: { readonly host: string; readonly name?: ComponentName };
   /** What _Why?_ explains beside it, if not the cluster and its most important fault. */
   readonly topic?: { readonly name: string; readonly query: WhyQuery } | undefined;
   /** The workloads and bare pods that are short of running pods because of this. */
@@ -24,9 +30,11 @@ export interface Sentence {
   readonly isIdle?: boolean;
 }
 
+/** Better words for a sentence, from a rule that applies to it. */
+export type Refinement = Partial<Pick<Sentence, 'about' | 'lead' | 'rest'>> | undefined;
+
 export interface TimedEvent extends ClusterEvent {
   readonly atUs: number;
-  readonly pod?: Extract<ClusterEvent['fact'], { readonly kind: 'pod' }>;
 }
 
 /** Everything that a sentence depends on. */
@@ -49,12 +57,26 @@ export interface Moment {
 /** An event is noticed up to a second late, and a pod's creation time is rounded down. */
 export const LAG_US = 2_000_000;
 
-export function news(text: string, rest = ''): Sentence {
-  return { lead: text.replace(/\.$/, ''), rest, tone: 'good' };
+export function news(about: About, lead: string, rest = ''): Sentence {
+  return { about, lead, rest, tone: 'good' };
+}
+
+/** Another lead may have another subject. */
+export function refine(sentence: Sentence, change: NonNullable<Refinement>): Sentence {
+  return { ...sentence, ...change, ...(change.lead !== undefined && { topic: undefined }) };
 }
 
 export function formatSentence({ lead, rest }: Sentence): string {
-  return `${lead}. ${rest}`.trimEnd();
+  return joinSentences(`${lead}.`, rest);
+}
+
+export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
+}
+
+/** Whether any of these texts has a term that the reader hasn't met. */
+export function isUntaught({ untaught = [] }: Moment, ...texts: (string | undefined)[]): boolean {
+  return untaught.some(({ pattern }) => pattern.test(joinSentences(...texts)));
 }
 
 /** Whether a text is about something that the reader hasn't met and doesn't need. */

@@ -14,6 +14,7 @@ test.each([
     kind: 'command',
     label,
     text: label,
+    ...(label === 'curl' && { intent: 'probe' }),
   }));
   expect(formatEarlier(15 * SECOND_US, marks)).toBe(tag);
 });

@@ -10,8 +10,9 @@ import { marksOf } from '../../../../src/lab/history/marks.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
 import { findKeyMoment, findStepStart } from '../../../../src/lab/session/step-times.ts';
 import { chooseTopic } from '../../../../src/lab/narration/why-topic.ts';
+import { eventAt } from '../narration/timed-event.ts';
 
-const event = { subject: 'quorum', text: 'etcd lost quorum.', label: 'quorum lost', rank: 1 };
+const event = eventAt(0, { kind: 'quorum', change: 'lost', available: 1, members: 3 }, 1);
 
 function open(isBuilt = true): {
   answer: (atUs: number) => void;

@@ -1,13 +1,14 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
-import { labelCommand } from '../../../../src/lab/history/command-labels.ts';
+import { isProbe, labelCommand } from '../../../../src/lab/history/command-labels.ts';
 import { marksOfRecord, promoteCauses, stripsOf } from '../../../../src/lab/history/marks.ts';
 import { placeLabels } from '../../../../src/ui/strips/place-labels.ts';
 import { seekByKey, seekByPointer } from '../../../../src/ui/strips/seek.ts';
 import { listMoments, type Mark, type Strip } from '../../../../src/ui/strips/strip.ts';
 import Strips from '../../../../src/ui/strips/Strips.tsx';
 import { scaleTime } from '../../../../src/ui/strips/time-scale.ts';
+import { eventAt } from '../narration/timed-event.ts';
 
 const S = 1_000_000;
 
@@ -142,19 +143,22 @@ test.each([
 });
 
 test('a restart of an app’s container is marked, though its strip has no gap', () => {
-  const events = ['default', 'kube-system'].map((namespace) => ({
-    subject: `pod/${namespace}/a`,
-    rank: 1,
-    text: 'Pod a had a container restarted on worker-1.',
-    pod: { change: 'restarted', count: 1, name: 'a', namespace } as const,
-  }));
+  const events = ['default', 'kube-system'].map((namespace) =>
+    eventAt(0, { kind: 'pod', change: 'restarted', count: 1, name: 'a', namespace }, 1),
+  );
   const marks = marksOfRecord([], [{ atUs: 0, health: {}, events }], () => true);
   expect(marks.map(({ label }) => label)).toEqual(['container restarted']);
 });
 
 test('the command that starts an outage ranks as a fault, and a look at it doesn’t', () => {
   const labels = ['kubectl scale', 'kubectl delete', 'kubectl get'];
-  const actions = labels.map((label, atUs): Mark => ({ atUs, label, kind: 'command', text: '' }));
+  const actions = labels.map((label, atUs): Mark => ({
+    atUs,
+    label,
+    kind: 'command',
+    text: '',
+    ...(isProbe(label) && { intent: 'probe' }),
+  }));
   const entries = (['up', 'down'] as const).map((level, at) => ({
     atUs: at * S,
     events: [],
@@ -191,12 +195,12 @@ test('switching a host to the state that it’s already in has no label', () => 
     atUs: at * S,
     input: { type: 'fault', fault: { kind, machine } } as const,
   }));
-  const entryOf = (at: number, hosts: string, state: string) => ({
+  const entryOf = (at: number, hosts: string[], isOn: boolean) => ({
     atUs: at * S,
     health: {},
-    events: [{ subject: `power/${hosts}`, rank: 4, text: `${hosts} powered ${state}.` }],
+    events: [eventAt(at * S, { kind: 'power', hosts, isOn })],
   });
-  const entries = [entryOf(0, 'cp-1 and cp-2', 'off'), entryOf(20, 'cp-2', 'on')];
+  const entries = [entryOf(0, ['cp-1', 'cp-2'], false), entryOf(20, ['cp-2'], true)];
   const labels = marksOfRecord(inputs, entries, () => true).map(({ label }) => label);
   expect(labels).toEqual(['cp-1 off', 'cp-2 off', '', '', 'cp-2 on']);
 });

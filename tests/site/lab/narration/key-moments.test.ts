@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import type { EventFact } from '../../../../labs/observers/account/event-shape.ts';
 import { keyMomentOf, sceneAfter } from '../../../../src/figures/scenes/scenes.ts';
 import { eventsBetween } from '../../../../src/lab/narration/model/index.ts';
 import { say } from './say.ts';
+import { eventAt } from './timed-event.ts';
 
 test.each([
   ['apiserver', 'right', /gave alice the role node-reader.* allowed this time/],
@@ -112,33 +114,42 @@ test('a command from an earlier step is no longer news', async () => {
   expect(say(scene, { sinceUs: scene.atUs })).toMatch(/^The cluster is healthy/);
 });
 
-/** The sentence at a step's end, if these were its events: `[subject, text]`, oldest first. */
-async function sayAfter(lab: string, step: string, ...all: (readonly [string, string])[]) {
+const hello = { namespace: 'default', name: 'hello' };
+
+/** The sentence at a step's end, if these were its events, oldest first. */
+async function sayAfter(lab: string, step: string, ...all: EventFact[]) {
   const scene = await sceneAfter(lab, step);
-  const events = all.map(([subject, text]) => ({ atUs: scene.atUs, subject, rank: 4, text }));
+  const events = all.map((fact) => eventAt(scene.atUs, fact, fact.kind === 'ready' ? 1 : 4));
   return say(scene, { events, sinceUs: 0 });
 }
 
 test('a Service that was recreated between two events has its current ClusterIP', async () => {
   const { cluster } = await sceneAfter('write-operator', 'your-turn');
   const { clusterIP } = cluster!.services.find(({ name }) => name === 'hello')!;
-  const created = 'Service hello was created with ClusterIP 10.96.0.99.';
-  expect(
-    await sayAfter('write-operator', 'your-turn', ['service/default/hello', created]),
-  ).toContain(`ClusterIP ${clusterIP}.`);
+  const created = {
+    kind: 'service',
+    ...hello,
+    change: 'created',
+    clusterIP: '10.96.0.99',
+  } as const;
+  expect(await sayAfter('write-operator', 'your-turn', created)).toContain(
+    `ClusterIP ${clusterIP}.`,
+  );
 });
 
 test('an operator’s finished rollout isn’t told as still going on', async () => {
-  const text = 'Deployment hello is rolling out ReplicaSet hello-1.';
+  const change = { change: 'rolling-out', replicaSet: 'hello-1' } as const;
+  const rollout = { kind: 'workload', type: 'Deployment', ...hello, ...change } as const;
   for (const step of ['create', 'own'])
-    expect(await sayAfter('write-operator', step, ['Deployment/default/hello', text])).toMatch(
+    expect(await sayAfter('write-operator', step, rollout)).toMatch(
       /^Deployment hello finished its rollout/,
     );
 });
 
 test('a workload that became ready gives way to a newer one', async () => {
-  const ready = ['ready/Deployment/default/spread', 'Deployment spread is ready.'] as const;
-  const program = ['program/scheduler.ts', 'scheduler.ts started.'] as const;
+  const spread = { type: 'Deployment', namespace: 'default', name: 'spread' };
+  const ready = { kind: 'ready', ...spread, ready: 6, desired: 6 } as const;
+  const program = { kind: 'program', name: 'scheduler.ts', status: 'running' } as const;
   expect(await sayAfter('write-scheduler', 'your-turn', ready)).not.toContain('spread');
   expect(await sayAfter('write-scheduler', 'your-turn', ready, program)).toMatch(
     /^12 pods of Job batch were bound/,
@@ -148,7 +159,7 @@ test('a workload that became ready gives way to a newer one', async () => {
 test('a new pod is in every Service that selects it', async () => {
   const scene = await sceneAfter('proxy', 'your-turn');
   const pod = { change: 'created', count: 1, name: 'canary', namespace: 'default' } as const;
-  const events = [{ atUs: scene.atUs, subject: 'pod/default/canary', rank: 1, text: '', pod }];
+  const events = [eventAt(scene.atUs, { kind: 'pod', ...pod }, 1)];
   expect(say(scene, { events, sinceUs: scene.atUs })).toContain('in Services public and shop.');
 });
 

@@ -3,6 +3,7 @@ import { keyMomentOf, sceneAfter } from '../../../../src/figures/scenes/scenes.t
 import { TERMS } from '../../../../src/lab/essentials/terms.ts';
 import { eventsBetween } from '../../../../src/lab/narration/model/index.ts';
 import { say } from './say.ts';
+import { eventAt, YEAR } from './timed-event.ts';
 
 async function momentOf(lab: string, step: string) {
   const { entries, scene } = await keyMomentOf(lab, step);
@@ -73,7 +74,7 @@ test('a background service’s first request isn’t taken for the reader’s', 
 
 test('an operation gives way to a later change, a fault and the next step', async () => {
   const { scene, sinceUs } = await momentOf('backup', 'snapshot');
-  const later = { atUs: scene.atUs + 1, subject: 'calendar', rank: 4, text: 'A year passed.' };
+  const later = eventAt(scene.atUs + 1, YEAR);
   expect(say(scene, { sinceUs, events: [later] })).not.toContain('snapshot');
   const links = [{ from: 'cp-1', to: 'cp-2', state: 'cut' }] as const;
   expect(say({ ...scene, links }, { sinceUs })).toContain('dropped');
@@ -98,12 +99,12 @@ test('a scheduler that waits for its Lease doesn’t hide the API’s return', a
   );
   const scene = { ...healthy, cluster: { ...healthy.cluster!, components } };
   const events = [
-    ['kube-scheduler on cp-1', 'exited'],
-    ['kube-apiserver on cp-1', 'is running'],
-  ].map(([subject = '', what], atUs) => ({ atUs, subject, rank: 0, text: `${subject} ${what}.` }));
+    eventAt(0, { kind: 'component', host: 'cp-1', name: 'kube-scheduler', change: 'exited' }, 0),
+    eventAt(1, { kind: 'component', host: 'cp-1', name: 'kube-apiserver', change: 'running' }, 0),
+  ];
   expect(say(scene)).toContain('isn’t active yet');
   expect(say(scene, { events })).toMatch(/^The API is back/);
-  const cleared = { atUs: 0, subject: 'alarm', rank: 0, text: 'etcd’s NOSPACE alarm was cleared.' };
+  const cleared = eventAt(0, { kind: 'alarm', isRaised: false }, 0);
   expect(say(scene, { events: [cleared], focus: ['etcd'] })).toMatch(/^etcd accepts writes again/);
 });
 
@@ -113,11 +114,11 @@ test('a pod that a restore dropped from etcd wasn’t deleted', async () => {
   const pod = { change: 'deleted', count: 1, name: 'web-2', namespace: 'default' } as const;
   const { atUs } = scene;
   const events = [
-    { atUs, subject: 'quorum', rank: 3, text: 'etcd has quorum again.' },
-    { atUs, subject: 'pod/default/web-2', rank: 1, text: 'Pod web-2 was deleted.', pod },
+    eventAt(atUs, { kind: 'quorum', change: 'regained', available: 3, members: 3 }, 3),
+    eventAt(atUs, { kind: 'pod', ...pod }, 1),
   ];
   expect(say(scene, { sinceUs, events })).toMatch(/^etcd was restored from a snapshot/);
-  const later = { atUs: atUs - 1, subject: 'calendar', rank: 4, text: 'A year passed.' };
+  const later = eventAt(atUs - 1, YEAR);
   expect(say(scene, { sinceUs, events: [later, ...events] })).not.toContain('deleted');
 });
 

@@ -4,6 +4,7 @@ import { keyMomentOf, sceneAfter, sceneAtStart } from '../../../../src/figures/s
 import { eventsBetween } from '../../../../src/lab/narration/model/index.ts';
 import type { Moment } from '../../../../src/lab/narration/model/sentence.ts';
 import { say } from './say.ts';
+import { eventAt } from './timed-event.ts';
 
 const ETCD = ['kube-apiserver', 'etcd', 'haproxy'];
 
@@ -73,7 +74,6 @@ test('uncordoning a node recalls the budget that held up its drain', async () =>
     await sceneAfter('upgrade', 'worker'),
     await sceneAfter('upgrade', 'your-turn'),
   ];
-  const text = 'Node worker-2 was uncordoned.';
-  const events = [{ atUs: scene.atUs, subject: 'cordon/worker-2', rank: 4, text }];
+  const events = [eventAt(scene.atUs, { kind: 'cordon', host: 'worker-2', isCordoned: false })];
   expect(say(scene, { events, sinceUs: before.atUs })).toContain('PodDisruptionBudget');
 });

@@ -6,8 +6,14 @@ import {
   SETTLE_MS,
 } from '../../../../src/lab/narration/sentence-speech.ts';
 
-const well: Sentence = { lead: 'All is well', rest: '', tone: 'good', isIdle: true };
-const down: Sentence = { lead: 'The API is down', rest: '', tone: 'bad' };
+const well: Sentence = {
+  about: { kind: 'healthy' },
+  lead: 'All is well',
+  rest: '',
+  tone: 'good',
+  isIdle: true,
+};
+const down: Sentence = { about: { kind: 'api' }, lead: 'The API is down', rest: '', tone: 'bad' };
 let heard: string[];
 let speech: SentenceSpeech;
 
@@ -46,7 +52,12 @@ test('a sentence that passes, is hidden or is undone isn’t spoken', () => {
 
 test('pods aren’t counted aloud, and a new step’s calm is no news', () => {
   for (const ready of [1, 2, 3, 4])
-    show({ lead: `${ready} of 4 replicas`, rest: '', tone: 'good' });
+    show({
+      ...down,
+      lead: `${ready} of 4 replicas`,
+      tone: 'good',
+      ...(ready < 4 && { gist: 'some' }),
+    });
   show(well);
   expect(heard).toEqual(['1 of 4 replicas.', '4 of 4 replicas.']);
 });

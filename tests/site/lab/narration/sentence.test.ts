@@ -8,6 +8,7 @@ import { stripsOf } from '../../../../src/lab/history/marks.ts';
 import { levelAt } from '../../../../src/ui/strips/strip.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 import { say } from './say.ts';
+import { eventAt, YEAR } from './timed-event.ts';
 
 const healthy = fakeScene(stackedTopology(3, 2), 'healthy', 0);
 
@@ -29,7 +30,7 @@ test('a lab that opens broken names its most important fault', () => {
 const app = { name: 'shop', level: 'up', isServed: true } as const;
 const outage: Scene = {
   ...healthy,
-  health: { api: { level: 'down', reason: 'etcd is frozen' }, app },
+  health: { api: { level: 'down', obstacle: { kind: 'etcd-frozen' } }, app },
 };
 
 test.each([
@@ -41,7 +42,7 @@ test.each([
 });
 
 test('an election is a pause in the sentence, and has its own name on the strip', () => {
-  const api = { level: 'down', reason: 'etcd is electing a leader', isElecting: true } as const;
+  const api = { level: 'down', obstacle: { kind: 'election' }, isElecting: true } as const;
   const health = { api, app };
   expect(say({ ...healthy, health })).toBe(
     'The API is paused: etcd is electing a leader. The shop still serves.',
@@ -52,7 +53,7 @@ test('an election is a pause in the sentence, and has its own name on the strip'
 
 test('a puzzle’s fault without symptoms reads like no fault', () => {
   const health = { api: { level: 'up' }, app } as const;
-  const events = [{ atUs: 1, subject: 'disk/cp-1', rank: 4, text: 'The disk on cp-1 is full.' }];
+  const events = [eventAt(1, { kind: 'disk', host: 'cp-1', fault: { isFull: true, syncMs: 1 } })];
   for (const scene of [healthy, sceneWith('stopped', 3)])
     expect(say({ ...scene, health }, { events, disclosure: 'symptoms' })).toBe(
       'The API is up. The shop is serving.',
@@ -63,12 +64,15 @@ test('a culprit is named neither as a cause, nor as the app, nor in a change', (
   const hiding = (name: string) => ({ isSpoiler: (text: string) => text.includes(name) });
   expect(say(outage, hiding('etcd'))).toBe('The API is down. The shop still serves.');
   expect(say(outage, hiding('shop'))).toBe('The API is down.');
-  const events = ['cart', 'noisy'].map((name, atUs) => ({
-    atUs,
-    subject: name,
-    rank: 4,
-    text: `Deployment ${name} was created.`,
-  }));
+  const events = ['cart', 'noisy'].map((name, atUs) =>
+    eventAt(atUs, {
+      kind: 'workload',
+      type: 'Deployment',
+      namespace: 'default',
+      name,
+      change: 'created',
+    }),
+  );
   expect(say(healthy, { events })).toMatch(/^Deployment noisy/);
   expect(say(healthy, { events, ...hiding('noisy') })).toMatch(/^Deployment cart/);
 });
@@ -77,7 +81,7 @@ test('only events between the step’s start and the shown time count', () => {
   const entries = [1, 2, 3, 4].map((atUs) => ({
     atUs,
     health: {},
-    events: [{ subject: '', rank: 4, text: '' }],
+    events: [eventAt(atUs, YEAR)],
   }));
   expect(eventsBetween(entries, 1, 3).map(({ atUs }) => atUs)).toEqual([2, 3]);
 });
@@ -116,7 +120,8 @@ test('a dead node isn’t blamed for an outage that one of the replicas escaped'
     one.host === 'worker-2' ? { ...one, status: 'off' } : one,
   );
   const sayAt = (level: 'partial' | 'down') => {
-    const health = { app: { ...app, name, level, reason: 'nothing listens' } };
+    const obstacle = { kind: 'no-listener', host: 'worker-1', port: 80 } as const;
+    const health = { app: { ...app, name, level, obstacle } };
     return say({ ...scene, machines, health, cluster: { ...scene.cluster!, components } });
   };
   expect(sayAt('partial')).toContain('worker-2 lost power');

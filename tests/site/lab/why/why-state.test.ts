@@ -10,6 +10,7 @@ import type {
 } from '../../../../labs/host/protocol/protocol.ts';
 import type { StepText } from '../../../../labs/lessons/kit/definition/steps.ts';
 import { words } from '../../../../labs/lessons/quorum/steps.ts';
+import type { EventFact } from '../../../../labs/observers/account/event-shape.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
 import { describeCluster } from '../../../../src/lab/narration/model/index.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
@@ -17,6 +18,7 @@ import { findFailedClient } from '../../../../src/lab/session/why-state.ts';
 import { chooseTopic } from '../../../../src/lab/narration/why-topic.ts';
 import OutdatedNotice from '../../../../src/lab/why/OutdatedNotice.tsx';
 import { fakeScene } from '../../diagram/fake-scene.ts';
+import { eventAt } from '../narration/timed-event.ts';
 
 const query = { subject: 'etcd-1' };
 const summary = 'Because of `noisy`.';
@@ -102,9 +104,11 @@ test('the newest of the selection, a failed command and the sentence wins', () =
   onTestFinished(() => void vi.useRealTimers());
   const { session } = openLab();
   const { why } = session;
-  const asked = (lead: string, subject = 'etcd-2'): string => {
+  const asked = (lead: string, host = 'etcd-2'): string => {
     why.handleSentence(lead);
-    return chooseTopic(session, { lead, rest: '', tone: 'bad', subject }).query.subject;
+    const about = { kind: 'power', hosts: [host] } as const;
+    const sentence = { about, lead, rest: '', tone: 'bad', place: { host } } as const;
+    return chooseTopic(session, sentence).query.subject;
   };
   why.selection.value = { name: 'etcd-1', query };
   expect(asked('All is well')).toBe('etcd-1');
@@ -123,17 +127,29 @@ test('the newest of the selection, a failed command and the sentence wins', () =
   expect(asked('etcd-2 is back')).toBe('cluster');
 });
 
-test.each([
-  ['pod/default/hello', 'Pod hello was deleted', 'pod/hello'],
-  ['service/default/shop', 'Service shop is gone from the API', 'Service/shop'],
-  ['Deployment/default/cart', 'Deployment cart is gone from the API', 'Deployment/cart'],
-])('beside a sentence about %s, so is the button', (subject, lead, asked) => {
+const namespace = 'default';
+
+test.each<[string, string, EventFact]>([
+  [
+    'pod/hello',
+    'Pod hello was deleted',
+    { kind: 'pod', change: 'deleted', count: 1, namespace, name: 'hello' },
+  ],
+  [
+    'Service/shop',
+    'Service shop is gone from the API',
+    { kind: 'service', change: 'gone', namespace, name: 'shop' },
+  ],
+  [
+    'Deployment/cart',
+    'Deployment cart is gone from the API',
+    { kind: 'workload', change: 'gone', type: 'Deployment', namespace, name: 'cart' },
+  ],
+])('beside a sentence about %s, so is the button', (asked, lead, fact) => {
   const { session } = openLab();
-  const pod = { change: 'deleted', count: 1, namespace: 'default', name: 'hello' } as const;
-  const event = { atUs: 1, subject, rank: 4, text: `${lead}.` };
   const sentence = describeCluster({
     scene: fakeScene(stackedTopology(1, 2), 'healthy', 0),
-    events: [subject.startsWith('pod/') ? { ...event, pod } : event],
+    events: [eventAt(1, fact)],
   });
   expect(sentence?.lead).toBe(lead);
   expect(chooseTopic(session, sentence).query).toEqual({ subject: asked, namespace: 'default' });

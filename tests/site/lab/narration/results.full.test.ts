@@ -1,0 +1,62 @@
+// What the sentence and the diagram make of real commands and of a real failover.
+import { expect, test } from 'vitest';
+import { SECOND } from '../../../../labs/cluster/kernel/index.ts';
+import { componentsOf, findLeader } from '../../../../labs/observers/account/components.ts';
+import { followEvents } from '../../../../labs/observers/history/events/index.ts';
+import type { TimedEvent } from '../../../../src/lab/narration/model/sentence.ts';
+import { openObservedLab } from '../inspector/observed-lab.ts';
+import { say } from './say.ts';
+
+test('a command is reported by its result', async () => {
+  const lab = await openObservedLab('playground/stacked-1-2');
+  const [compare, events] = [followEvents(), [] as TimedEvent[]];
+  const after = (command: string): string => {
+    const before = lab.scene();
+    lab.run(`${command} || true`);
+    lab.wait(5);
+    const scene = lab.scene();
+    events.push(
+      ...compare(before, scene).map((event) => ({ ...event, atUs: scene.atUs - SECOND })),
+    );
+    return say(scene, { events, sinceUs: 0 })!;
+  };
+  after('kubectl create configmap settings');
+  expect(after('kubectl create deployment web --image=nginx')).toMatch(
+    /^Deployment web was created/,
+  );
+  expect(after('kubectl label deployment web tier=front')).toMatch(/^Deployment web was updated/);
+  expect(after('kubectl expose deployment web --port=80')).toMatch(/^Service web was created/);
+  const patch = (type: string): string =>
+    `kubectl patch service web -p '{"spec":{"type":"${type}"}}'`;
+  expect(after(patch('Nonsense'))).not.toContain('updated');
+  expect(after(`${patch('NodePort')} --dry-run=server`)).not.toContain('updated');
+  expect(after('kubectl delete configmap settings --dry-run=server')).not.toContain('deleted');
+  expect(after('kubectl delete configmap missing')).not.toContain('deleted');
+  expect(after(patch('NodePort'))).toMatch(/^Service web was updated\. It has \d ready endpoint/);
+});
+
+test('a standby’s countdown to the Lease never goes up', async () => {
+  const lab = await openObservedLab('playground/stacked-3-2');
+  const { session } = lab;
+  const names = ['kube-scheduler', 'kube-controller-manager'] as const;
+  // Each standby polls at its own times, so some haven't yet read the renewal before this.
+  for (const name of names) {
+    const { host: machine } = findLeader(lab.scene(), name)!;
+    session.input({
+      type: 'fault',
+      fault: { kind: 'kill', signal: 'SIGSTOP', machine, unit: name },
+    });
+  }
+  const expiries = new Map<string, Set<number>>();
+  let unread = 0;
+  for (let tick = 0; tick < 60; tick++) {
+    for (const { host, isLeaseUnread, leaseExpiryUs, name } of componentsOf(lab.scene())) {
+      const key = `${host}/${name}`;
+      if (isLeaseUnread) unread++;
+      if (leaseExpiryUs) expiries.set(key, (expiries.get(key) ?? new Set()).add(leaseExpiryUs));
+    }
+    session.runTo(session.nowUs + SECOND / 5);
+  }
+  expect([...expiries.values()].map(({ size }) => size)).toEqual([1, 1, 1, 1]);
+  expect(unread).toBeGreaterThan(0);
+});
