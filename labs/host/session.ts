@@ -287,7 +287,9 @@ export class Session {
     const { cluster, lesson } = this;
     const { firstTerminal: workstation } = lesson.words;
     const { baseline } = this.#requiredControls;
-    return { cluster, baseline, view: this.#view, starts: lesson.starts[step] ?? [], workstation };
+    const starts = lesson.starts[step] ?? [];
+    const isUnguided = lesson.words.steps.some(({ id, isUnguided }) => id === step && isUnguided);
+    return { cluster, baseline, view: this.#view, starts, workstation, isUnguided };
   }
 
   /** A terminal's output since the last call. */

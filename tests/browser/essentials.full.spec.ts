@@ -158,6 +158,20 @@ sampled(test)('steps can be skipped, and the last step hides the diagram', async
   await expect(page.locator('.q-frame-onward')).toBeFocused();
 });
 
+test('“Break something” waits for a cluster that’s still recovering', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const lab = await openLab(page, `${CONTROL_PLANE}#step-your-turn`);
+  const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
+  await run(lab, `ssh cp-1 'mv ${manifest} .; sleep 60; mv kube-apiserver.yaml ${manifest}'`);
+  await run(lab, 'until kubectl get nodes; do sleep 1; done');
+  // The first suspect that can fail is the scheduler.
+  await page.evaluate(() => void (Math.random = () => 0));
+  await button(page, 'Break something').click();
+  await expect(lab.machine('cp-1')).toBeHidden({ timeout: 60_000 });
+  await run(lab, 'sleep 3; kubectl scale deployment shop --replicas=4; sleep 1; kubectl get pods');
+  await expect(lab.screen).toContainText('Pending');
+});
+
 test('the HA chapter switches to the cluster that each page needs', async ({ page }) => {
   // With `hasSpareLabs`, the next cluster would be running already: see look-ahead.full.spec.ts.
   const lab = await openLab(page, HA);

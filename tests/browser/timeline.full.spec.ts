@@ -129,6 +129,7 @@ test('an outage can be dragged through, and its key moment survives a reload', a
   await expect(keyMoment).toHaveAttribute('aria-pressed', 'true');
   await expect(lab.lab).toContainText('Looking back at the key moment');
   await expect(lab.lab).toContainText('Nothing was undone.');
+  await expect(step.locator('.q-point-note')).toHaveText(/^Your lab showed this at \d+:\d\d, and/);
   await expect(lab.stage).toHaveAttribute('data-earlier', /^Earlier, before “Start API server/);
   const labelsUnderTag = await lab.stage.evaluate((stage) => {
     const { top, height } = getComputedStyle(stage, '::before');

@@ -1,7 +1,7 @@
-// A step's `showsPoint` finds its key moment at whatever pace the reader works.
+// The facts that a step asserts give its key moment, at whatever pace the reader works.
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
-import type { StepResult } from '../../labs/host/protocol/protocol.ts';
+import type { Fault, StepResult } from '../../labs/host/protocol/protocol.ts';
 import { openObserved } from '../../labs/host/scene.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
@@ -10,6 +10,8 @@ import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import type { Step } from '../../labs/lessons/kit/tasks/index.ts';
+import { holdAll, select } from '../../labs/observers/account/facts.ts';
+import { SETTLED } from '../../labs/observers/account/recovery.ts';
 import { HistoryLog } from '../../labs/observers/history/index.ts';
 import { keyMomentOf } from '../../src/figures/scenes/scenes.ts';
 import { say } from '../site/lab/narration/say.ts';
@@ -25,7 +27,7 @@ const cases = lessons
   .filter(({ words }) => isSelected(words.id))
   .flatMap((lesson) =>
     (lesson.declared ?? [])
-      .filter(({ showsPoint }) => showsPoint)
+      .filter(({ asserts }) => asserts)
       .map((step) => ({ lab: lesson.words.id, id: step.id, lesson, step })),
   );
 type Case = (typeof cases)[number];
@@ -57,7 +59,6 @@ const UNDONE = [
   'tunnel/without',
   'storage/claim',
   'storage/out-of-service',
-  'external/back',
   'balancer/frozen',
   'stacked/replace',
   'webhooks/mutate',
@@ -88,7 +89,15 @@ async function openAt(lesson: Lesson, id: string) {
   session.beforeFault = () => log.prepareForFault();
   session.afterFault = () => log.noteFault();
   playStep(session, id);
-  return { log, session };
+  const readPoint = () =>
+    addPointTimes(lesson, session.checkSteps({ hasTimes: true }), log).find(
+      (result) => result.id === id,
+    )!.point;
+  return { log, readPoint, readScene, session };
+}
+
+function switchHosts(kind: 'power-on' | 'power-off', ...hosts: string[]): Fault[] {
+  return hosts.map((machine) => ({ kind, machine }));
 }
 
 /** Leaves out the wait that a solution ends with, and tries again if that was too early. */
@@ -124,7 +133,9 @@ async function expectKeyMoment({ id, lab, lesson, step }: Case, pauseUs: number)
   const { atUs = -1 } = read().point!;
   expect(atUs).toBeGreaterThan(startUs);
   // The moment is the event itself, and not the command that noticed it.
-  const held = [atUs - 1, atUs].map((us) => step.showsPoint!(log.sceneAt(us)));
+  const clearest = [...step.asserts!, ...(step.clearestWith ?? [])];
+  const facts = holdAll(log.sceneAt(atUs), clearest) ? clearest : step.asserts!;
+  const held = [atUs - 1, atUs].map((us) => holdAll(log.sceneAt(us), facts));
   expect(held).toEqual([ALREADY_TRUE.includes(`${lab}/${id}`), true]);
 }
 
@@ -140,7 +151,7 @@ describe('a step’s key moment is when its point became true', () => {
   );
 
   test.for(cases)('$lab/$id, in its article', async ({ id, lab, step }) => {
-    expect(step.showsPoint!((await keyMomentOf(lab, id)).scene)).toBe(true);
+    expect(holdAll((await keyMomentOf(lab, id)).scene, step.asserts!)).toBe(true);
   });
 });
 
@@ -188,4 +199,89 @@ test.each([
   const scene = log.sceneAt(point!.atUs!);
   expect(say(scene)).toMatch(/^The API still works without/);
   expect(scene.cluster!.workloads.find(({ name }) => name === 'shop')!.ready).toBe(3);
+});
+
+describe('a reader who loses etcd straight after two control-plane nodes', () => {
+  async function rush(pause: readonly string[]) {
+    const lab = await openAt(findLesson('essentials-external')!, 'external');
+    perform(lab.session, [
+      ...switchHosts('power-off', 'cp-1', 'cp-2'),
+      ...pause,
+      'kubectl scale deployment shop --replicas=3',
+      ...switchHosts('power-off', 'etcd-3', 'etcd-2'),
+      'kubectl scale deployment shop --replicas=4',
+    ]);
+    expect(resultOf(lab.session, 'external').state).toBe('passed');
+    return lab;
+  }
+
+  test('has a key moment if the API worked, although the new pod never came', async () => {
+    const { log, readPoint } = await rush(['sleep 10']);
+    expect(readPoint()).toEqual({ atUs: expect.any(Number), isShownNow: false });
+    expect(log.sceneAt(readPoint()!.atUs!).health!.api!.level).toBe('up');
+    expect(select(log.latest, 'pod', { app: 'shop' })).toHaveLength(2);
+  });
+
+  test('is told that the point never held, if the failover never ended', async () => {
+    const { readPoint } = await rush([]);
+    expect(readPoint()).toEqual({ isShownNow: false });
+  });
+});
+
+test.each([
+  ['external', 'etcd-1'],
+  ['stacked', 'cp-2'],
+])('the key moment of the recovery in /%s/ has no failing API server', async (lab, host) => {
+  const { log, readPoint, session } = await openAt(findLesson(lab)!, 'back');
+  perform(session, ['sleep 100', ...switchHosts('power-on', host)]);
+  // The cluster was healthy before the step's outage too.
+  expect(readPoint()).toEqual({ isShownNow: false });
+  perform(session, ['until kubectl get nodes; do sleep 5; done', 'sleep 200']);
+  const scene = log.sceneAt(readPoint()!.atUs!);
+  const servers = select(scene, 'component', { name: 'kube-apiserver', isOn: true });
+  expect(servers.length).toBeGreaterThan(1);
+  expect(servers.filter(({ isWorking }) => !isWorking)).toEqual([]);
+});
+
+describe('Your turn starts from a settled cluster', () => {
+  function setUp(session: Session, onInput?: () => void): void {
+    session.beforeInput = onInput;
+    session.solve('your-turn', true);
+    for (let seconds = 0; session.isSolving && seconds < TICK_MAX_SECONDS; seconds++) {
+      session.runTo(session.nowUs + SECOND);
+    }
+    session.beforeInput = undefined;
+    expect(session.isSolving).toBe(false);
+  }
+
+  test('after the API server has restarted, only the stopped scheduler shows', async () => {
+    const lesson = findLesson('essentials-control-plane')!;
+    const { readScene, session } = await openAt(lesson, 'your-turn');
+    expect(holdAll(readScene(), SETTLED)).toBe(true);
+    const server = { machine: 'cp-1', unit: 'kube-apiserver' };
+    perform(session, [{ kind: 'stop', ...server }, 'sleep 60', { kind: 'start', ...server }]);
+    perform(session, ['until kubectl get pods; do sleep 1; done']);
+    expect(holdAll(readScene(), SETTLED)).toBe(false);
+
+    setUp(session);
+    expect(holdAll(readScene(), SETTLED)).toBe(true);
+    const stop: Fault = { kind: 'stop', machine: 'cp-1', unit: 'kube-scheduler' };
+    perform(session, [stop, 'sleep 3', 'kubectl scale deployment shop --replicas=4']);
+    expect(perform(session, ['kubectl get pods']).match(/Pending/g)).toHaveLength(2);
+  });
+
+  test('a setup waits for a node to report before it injects its fault', async () => {
+    const { readScene, session } = await openAt(findLesson('stacked')!, 'look');
+    perform(session, ['ssh worker-1 systemctl stop kubelet; sleep 60']);
+    // The kubelet's first report fails, and it tries again ten seconds later.
+    const link = { from: 'worker-1', to: 'lb' };
+    perform(session, [{ kind: 'cut', ...link }, 'ssh worker-1 systemctl start kubelet; sleep 20']);
+    let wasSettled = false;
+    setUp(session, () => {
+      const scene = readScene();
+      if (scene.machines.every(({ isOn }) => isOn)) wasSettled = holdAll(scene, SETTLED);
+    });
+    expect(select(readScene(), 'host', { isOn: false })).toMatchObject([{ name: 'cp-3' }]);
+    expect(wasSettled).toBe(true);
+  });
 });

@@ -13,8 +13,8 @@ export interface StepResult {
   /** When each task was done in this run. Absent if none was. */
   readonly tasksDoneUs?: readonly number[];
   /**
-   * For a step with a `showsPoint`, once its key task is done. `atUs` is when the point became
-   * true, and is absent if it never was.
+   * For a step whose point asserts facts, once one of its tasks is done. `atUs` is when they came
+   * to hold, and is absent if they never did.
    */
   readonly point?: { readonly atUs?: number; readonly isShownNow: boolean };
   /** Set if the checklist's current task only needs time to pass. */

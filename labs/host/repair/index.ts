@@ -30,7 +30,7 @@ import {
   findUnfreezeActions,
   needsEtcdQuorum,
 } from './services.ts';
-import { isSettled } from './settled.ts';
+import { areNodesReporting, isSettled } from './settled.ts';
 import type { RepairContext } from './repair-context.ts';
 import { findFirstUnmet, findStartActions } from './starts.ts';
 import { findStalePodActions, needsApiFirst } from './static-pods.ts';
@@ -67,9 +67,12 @@ export function* findRepairActions(context: RepairContext): Generator<RepairActi
   yield* findServiceActions(toKeep);
   yield* findEncryptionActions(toKeep);
   const isOutage = kept.some(({ kind }) => kind === 'outage') && isMade;
-  if (!isOutage && !isSettled(context))
+  const due = { ...context, starts: isMade ? starts : starts.slice(0, unmade + 1) };
+  const startActions = [...findStartActions(due)];
+  const awaitsNodes = context.isUnguided && startActions.length > 0 && !areNodesReporting(context);
+  if (!isOutage && (awaitsNodes || !isSettled(context)))
     yield { kind: 'type', terminal: workstation, line: WAIT_COMMAND };
-  yield* findStartActions({ ...context, starts: isMade ? starts : starts.slice(0, unmade + 1) });
+  yield* startActions;
   // Many checks read the snapshot taken when the last command ended. If the cluster has changed
   // since then, run one more command to get a current snapshot.
   const changesCluster = starts.some((start) => !('findProblem' in start));

@@ -14,6 +14,8 @@ export interface RepairContext {
   readonly starts: readonly Start[];
   /** The host whose terminal the reader uses. */
   readonly workstation: string;
+  /** Set for a _Your turn_, where no symptom may be left over from before its own fault. */
+  readonly isUnguided?: boolean;
 }
 
 /** The hosts that should be on: all but those that the step wants powered off. */

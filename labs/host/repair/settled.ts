@@ -1,3 +1,5 @@
+import type { Node } from '../../cluster/api/index.ts';
+import { readObject } from '../../lessons/kit/checks/api-objects.ts';
 import type {
   MachineSnapshot,
   StaticPodSnapshot,
@@ -36,6 +38,15 @@ export function isSettled(context: RepairContext): boolean {
   );
   const isSteady = isUp && areOthersGone && areKubeletsSynced;
   return isSteady && areMembersServing(machines) && areServersReady(machines);
+}
+
+/** False while the API still lists a node as lost, although its kubelet is running again. */
+export function areNodesReporting(context: RepairContext): boolean {
+  return managedMachines(context).every(({ isOn, name, systemd }) => {
+    if (!isOn || systemd.find('kubelet.service')?.state !== 'active') return true;
+    const node = readObject<Node>(context.view, `/registry/minions/${name}`);
+    return node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status !== 'Unknown';
+  });
 }
 
 /** Ignores static pods that kubeadm hasn't set up, and unready ones on a `left-alone` host. */

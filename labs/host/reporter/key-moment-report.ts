@@ -7,6 +7,7 @@ import type { KeepInsideRequest, KeptInside } from '../protocol/history.ts';
 import { findKeyTask } from '../protocol/key-task.ts';
 import type { Input } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
+import { canShowPoint } from '../steps/point-times.ts';
 import type { Reporter } from './reporter.ts';
 
 const SLEEP = /^sleep (\d+)\r?$/;
@@ -21,7 +22,7 @@ interface Context {
 /**
  * Sends an Inside view as it is at the end of a step's key task, since a story can only be told in
  * the present. As in steps/task-moments.ts, the task includes the wait that its solution ends with.
- * A view that fails the step's `showsPoint` isn't sent.
+ * A view isn't sent unless the facts that the step asserts hold in it.
  */
 export class KeyMomentReport {
   readonly #context: Context;
@@ -98,8 +99,7 @@ export class KeyMomentReport {
     const hasServices = !this.#step.hides?.includes('kube-proxy');
     // The history's entry for this microsecond will include the fault.
     const scene = { ...reporter.readScene(), atUs: session.nowUs - Number(isBeforeFault) };
-    const { showsPoint } = session.lesson.declared?.find(({ id }) => id === this.#step.id) ?? {};
-    if (showsPoint?.(scene) === false) return;
+    if (!canShowPoint(session.lesson, this.#step.id, scene)) return;
     reply({
       type: 'kept-inside',
       step: this.#step.id,

@@ -1,50 +1,82 @@
-/* Finds when the point of each step with a `showsPoint` was true, in the history's scenes. */
+/* Finds when the facts that a step's point asserts held, in the history's scenes. */
 import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
+import { holdAll, type Fact } from '../../observers/account/facts.ts';
 import type { HistoryLog } from '../../observers/history/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findKeyTask } from '../protocol/key-task.ts';
 import type { StepResult } from '../protocol/protocol.ts';
 
-type History = Pick<HistoryLog, 'latest' | 'scenesBetween'>;
+type History = Pick<HistoryLog, 'latest' | 'scenesBetween' | 'startUs'>;
+type Declared = Pick<Lesson, 'declared'>;
 
-/** Adds `point` to each such step whose key task is done. `results` need their `tasksDoneUs`. */
+/** Every report goes through the same past scenes again. */
+const judged = new WeakMap<readonly Fact[], WeakMap<Scene, boolean>>();
+
+/** Adds `point` to each such step that the reader has begun. `results` need their `tasksDoneUs`. */
 export function addPointTimes(
-  { declared }: Pick<Lesson, 'declared'>,
+  { declared }: Declared,
   results: readonly StepResult[],
   history: History,
 ): StepResult[] {
   return results.map((result, at) => {
-    const { showsPoint, tasks = [] } = declared?.find(({ id }) => id === result.id) ?? {};
+    const {
+      asserts,
+      clearestWith,
+      tasks = [],
+    } = declared?.find(({ id }) => id === result.id) ?? {};
     const { tasksDoneUs: ticksUs = [] } = result;
-    const doneUs = ticksUs[findKeyTask(tasks)];
-    if (!showsPoint || doneUs === undefined) return result;
+    const doneUs = ticksUs[findKeyTask(tasks)] ?? ticksUs.at(-1);
+    if (!asserts || doneUs === undefined) return result;
+
     const earlierUs = results.slice(0, at).flatMap(({ tasksDoneUs = [] }) => tasksDoneUs);
     const laterUs = results.slice(at + 1).flatMap(({ tasksDoneUs = [] }) => tasksDoneUs);
     const scenes = history.scenesBetween(
       Math.max(0, ...earlierUs.filter((us) => us < ticksUs[0]!)),
       Math.min(...laterUs.filter((us) => us > ticksUs.at(-1)!)),
     );
-    const atUs = findOnset(scenes, showsPoint, doneUs);
-    const isShownNow = showsPoint(history.latest);
+    const held = scenes.map((scene) => holdIn(scene, asserts));
+    const clear = scenes.map((scene, index) => held[index]! && holdIn(scene, clearestWith));
+    const ticks = { firstUs: ticksUs[0]!, doneUs };
+    const atUs = findOnset(scenes, clear, ticks) ?? findOnset(scenes, held, ticks);
+    // The history has dropped the scenes that would tell.
+    if (atUs === undefined && doneUs < history.startUs) return result;
+
+    const isShownNow = holdIn(history.latest, asserts);
     return { ...result, point: { isShownNow, ...(atUs !== undefined && { atUs }) } };
   });
 }
 
+/** Whether a scene can stand for a step's key moment. Any can, if the step asserts no facts. */
+export function canShowPoint({ declared }: Declared, step: string, scene: Scene): boolean {
+  return holdIn(scene, declared?.find(({ id }) => id === step)?.asserts);
+}
+
+function holdIn(scene: Scene, facts: readonly Fact[] | undefined): boolean {
+  if (!facts) return true;
+  const known = judged.get(facts) ?? new WeakMap<Scene, boolean>();
+  judged.set(facts, known);
+  if (!known.has(scene)) known.set(scene, holdAll(scene, facts));
+  return known.get(scene)!;
+}
+
 /**
- * When the condition became true. If that happened more than once, it's the time that led up to the
+ * When the facts came to hold. If that happened more than once, it's the time that led up to the
  * key task's tick, or else the next, for a quick reader, or else the last, for a slow one.
  */
 function findOnset(
   scenes: readonly Scene[],
-  isTrue: (scene: Scene) => boolean,
-  doneUs: number,
+  held: readonly boolean[],
+  { doneUs, firstUs }: { readonly firstUs: number; readonly doneUs: number },
 ): number | undefined {
-  const held = scenes.map(isTrue);
   // A tick is dated a microsecond before the sample that has its result.
-  const ticked = scenes.findLastIndex(({ atUs }) => atUs <= doneUs + 1);
+  const indexOf = (tickUs: number): number =>
+    scenes.findLastIndex(({ atUs }) => atUs <= tickUs + 1);
+  const ticked = indexOf(doneUs);
   const next = held.indexOf(true, Math.max(0, ticked));
   const found = next === -1 ? held.lastIndexOf(true) : next;
-  if (found === -1) return undefined;
+  // A recovery's facts also held before its outage, which proves nothing.
+  if (found === -1 || found < indexOf(firstUs)) return undefined;
+
   const before = held.lastIndexOf(false, found);
   if (before !== -1) return scenes[before + 1]!.atUs;
   // What was true before the step began has no event of its own.

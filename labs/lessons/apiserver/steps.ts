@@ -1,3 +1,4 @@
+import { some } from '../../observers/account/facts.ts';
 import { withoutConfigMap } from '../kit/checks/api-objects.ts';
 import type { Focus } from '../kit/definition/focus.ts';
 import type { StepText } from '../kit/definition/steps.ts';
@@ -94,7 +95,7 @@ export const lab = declareLab({
       ...stages,
       focus: REQUEST_PATH,
       essentialAction: 'Bearer',
-      showsPoint: ({ cluster }) => cluster?.apiRequest?.status === 401,
+      asserts: [some('apiRequest', { status: 401 })],
       tasks: [
         {
           id: 'token',

@@ -1,7 +1,7 @@
+import { some } from '../../observers/account/facts.ts';
 import { withoutConfigMap } from '../kit/checks/api-objects.ts';
 import { findNotResumed } from '../kit/checks/frozen-api-server.ts';
 import { isNodeReady } from '../kit/checks/node-status.ts';
-import { hasStatus, isNotReady } from '../kit/checks/points.ts';
 import { answering, ensure, manifestMoved, off } from '../kit/starts/starts.ts';
 import {
   anyWrite,
@@ -118,8 +118,10 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy', 'kubelet'],
       formerGoal: listedWhileFrozen,
       essentialAction: '-STOP',
-      showsPoint: (scene) =>
-        hasStatus(scene, 'kube-apiserver', 'frozen') && isNotReady(scene, 'cp-2'),
+      asserts: [
+        some('component', { name: 'kube-apiserver', status: 'frozen' }),
+        some('node', { name: 'cp-2', isReady: false }),
+      ],
       tasks: [
         {
           id: 'freeze',

@@ -1,4 +1,4 @@
-import { componentsOf } from '../kit/checks/points.ts';
+import { exactly } from '../../observers/account/facts.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { doneBy, leftAlone, type Start } from '../kit/starts/starts.ts';
 import {
@@ -127,8 +127,7 @@ const members: Step = {
     briefly(condition('each member’s certificates', hasCertificates)),
   ],
   essentialAction: 'etcd local',
-  showsPoint: (scene) =>
-    componentsOf(scene, 'etcd').filter(({ status }) => status === 'running').length === 1,
+  asserts: [exactly(1, 'component', { name: 'etcd', status: 'running' })],
   tasks: [
     {
       id: 'first',

@@ -1,4 +1,4 @@
-import { countOff, isLatestRequest, isNotReady } from '../kit/checks/points.ts';
+import { exactly, some } from '../../observers/account/facts.ts';
 import {
   anyOf,
   apiFails,
@@ -206,8 +206,10 @@ const steps: readonly Step[] = [
     starts: initDone,
     needs: [initialized],
     essentialAction: 'cni.yaml',
-    showsPoint: (scene) =>
-      isNotReady(scene, 'cp-1') && isLatestRequest(scene, 'get nodes/cp-1', 200),
+    asserts: [
+      some('node', { name: 'cp-1', isReady: false }),
+      some('apiRequest', { request: 'get nodes/cp-1', status: 200 }),
+    ],
     tasks: [
       {
         id: 'why',
@@ -419,8 +421,10 @@ const steps: readonly Step[] = [
     starts: fourNodes,
     needs: [...running, member('cp-2'), member('cp-3')],
     essentialAction: 'power-off',
-    showsPoint: (scene) =>
-      countOff(scene, 'control-plane') === 1 && scene.cluster?.etcd.members === 2,
+    asserts: [
+      exactly(1, 'host', { role: 'control-plane', isOn: false }),
+      some('etcd', { members: 2 }),
+    ],
     tasks: [
       {
         id: 'off',

@@ -1,4 +1,4 @@
-import { componentsOf, isApi, podsOf } from '../kit/checks/points.ts';
+import { none, requests, some } from '../../observers/account/facts.ts';
 import { findRuns, matches, wasRun } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { answering, doneBy, jumped, outage, type Start } from '../kit/starts/starts.ts';
@@ -112,10 +112,11 @@ const renew: Step = {
   needs: [condition('the calendar a year ahead', ({ scene }) => isNextYear(scene))],
   breaks: /^cp-\d\//,
   essentialAction: 'certs renew',
-  showsPoint: (scene) =>
-    isApi(scene, 'down') &&
-    scene.health?.api?.isClientFault === true &&
-    componentsOf(scene, 'kube-apiserver').every(({ problem }) => problem !== 'cert expired'),
+  asserts: [
+    requests('api', 'fails'),
+    some('kubeconfig', { isAtFault: true }),
+    none('component', { name: 'kube-apiserver', problem: 'cert expired' }),
+  ],
   tasks: [
     {
       id: 'renew',
@@ -171,9 +172,7 @@ const restart: Step = {
   ],
   breaks: /^cp-\d\//,
   essentialAction: 'pkill',
-  showsPoint: (scene) =>
-    scene.cluster?.workloads.some(({ name }) => name === 'hello') === true &&
-    podsOf(scene, 'hello').length === 0,
+  asserts: [some('workload', { name: 'hello' }), none('pod', { app: 'hello' })],
   tasks: [
     {
       id: 'create',

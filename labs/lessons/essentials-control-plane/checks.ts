@@ -1,6 +1,4 @@
 /* The checks of the guided steps that take more than one line. */
-import type { Scene } from '../../observers/scene-shape.ts';
-import { podsOf } from '../kit/checks/points.ts';
 import type { Pod } from '../../cluster/api/index.ts';
 import { findObject } from '../kit/checks/checks.ts';
 import { ensure, type Start } from '../kit/starts/starts.ts';
@@ -53,9 +51,3 @@ export const deleteWhileManaged = provided(
       : 'Start `kube-controller-manager` first, to see what it does.',
   sent('delete', 'pods/shop-*'),
 );
-
-/** A deleted pod is gone, and nothing has replaced it. */
-export function isShopShort(scene: Scene): boolean {
-  const shop = scene.cluster?.workloads.find(({ name }) => name === 'shop');
-  return podsOf(scene, 'shop').length < (shop?.desired ?? 0);
-}

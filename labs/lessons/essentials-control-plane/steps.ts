@@ -1,4 +1,4 @@
-import { hasJustServed, hasStatus, isApi, podsOf } from '../kit/checks/points.ts';
+import { requests, some } from '../../observers/account/facts.ts';
 import { GET_PODS } from '../kit/checks/programs.ts';
 import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
 import { CURL_SHOP } from '../kit/essentials/steps.ts';
@@ -17,7 +17,6 @@ import {
 } from '../kit/tasks/index.ts';
 import {
   deleteWhileManaged,
-  isShopShort,
   listKeys,
   seePending,
   seePodNodes,
@@ -170,9 +169,10 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'pods'],
       hides: after('kube-scheduler'),
       starts: [withoutPod('test')],
-      showsPoint: (scene) =>
-        hasStatus(scene, 'kube-scheduler', 'stopped') &&
-        podsOf(scene, 'test').some(({ node }) => !node),
+      asserts: [
+        some('component', { name: 'kube-scheduler', status: 'stopped' }),
+        some('pod', { app: 'test', isScheduled: false }),
+      ],
       tasks: [
         {
           id: 'stop',
@@ -223,8 +223,10 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'pods'],
       hides: after('kube-controller-manager'),
       starts: [hasShop],
-      showsPoint: (scene) =>
-        hasStatus(scene, 'kube-controller-manager', 'stopped') && isShopShort(scene),
+      asserts: [
+        some('component', { name: 'kube-controller-manager', status: 'stopped' }),
+        some('workload', { name: 'shop', lacksPods: true }),
+      ],
       tasks: [
         {
           id: 'delete',
@@ -270,7 +272,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'pods'],
       hides: after('kube-controller-manager'),
       starts: [hasShop],
-      showsPoint: (scene) => isApi(scene, 'down') && hasJustServed(scene),
+      asserts: [requests('api', 'fails'), some('appRequest', { result: 'ok', isRecent: true })],
       tasks: [
         {
           id: 'stop',

@@ -1,9 +1,10 @@
 import {
-  hasSurvivedTwo,
   powerOffTask,
   scaledDuringFailure,
   scaleFails,
   scaleText,
+  SHOP_IS_READY,
+  SURVIVES_TWO,
   withFailover,
 } from '../essentials-stacked/host-failures.ts';
 import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
@@ -28,7 +29,8 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'haproxy', 'Deployment/shop'],
       hides: ['tunnel'],
       starts: [hasShop],
-      showsPoint: hasSurvivedTwo,
+      asserts: SURVIVES_TWO,
+      clearestWith: [SHOP_IS_READY],
       tasks: [
         {
           id: 'nodes-off',

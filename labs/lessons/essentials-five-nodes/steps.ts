@@ -1,12 +1,13 @@
+import { LEADERS_ELECTED } from '../../observers/account/recovery.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import {
-  hasSurvivedTwo,
   powerOffTask,
   scaleText,
+  SHOP_IS_READY,
+  SURVIVES_TWO,
   writeFails,
   writeSucceeds,
 } from '../essentials-stacked/host-failures.ts';
-import { componentsOf } from '../kit/checks/points.ts';
 import type { LessonText } from '../kit/definition/steps.ts';
 import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
 import {
@@ -26,12 +27,6 @@ const TRY_CHANGE = 'Find out whether the API still accepts a change.';
 
 const countOff = ({ machines }: Scene): number =>
   machines.filter(({ isOn, role }) => !isOn && ['control-plane', 'etcd'].includes(role)).length;
-
-/** This step's diagram draws the controller managers and schedulers, so it shows their failover. */
-const hasLeaders = (scene: Scene): boolean =>
-  (['kube-controller-manager', 'kube-scheduler'] as const).every((name) =>
-    componentsOf(scene, name).some(({ role }) => role === 'leader'),
-  );
 
 function judgeAnyTwo({ scene }: { readonly scene: Scene }): Verdict {
   const off = countOff(scene);
@@ -82,7 +77,9 @@ export const lab = declareLab({
   steps: [
     {
       ...proof,
-      showsPoint: (scene) => hasSurvivedTwo(scene) && hasLeaders(scene),
+      asserts: SURVIVES_TWO,
+      // This step's diagram draws the controller managers and schedulers, so it shows their failover.
+      clearestWith: [SHOP_IS_READY, ...LEADERS_ELECTED],
       tasks: [
         { id: 'fail', ...powerOffTask('control-plane', 2, ['cp-5', 'cp-4'], CAUSE_FAILURE) },
         {

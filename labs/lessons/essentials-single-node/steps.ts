@@ -1,5 +1,5 @@
+import { requests, some } from '../../observers/account/facts.ts';
 import { writeFails } from '../essentials-stacked/host-failures.ts';
-import { countOff, isApi } from '../kit/checks/points.ts';
 import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
 import {
   component,
@@ -49,7 +49,7 @@ export const lab = declareLab({
       hides: ['tunnel'],
       starts: [hasShop],
       predictsReversal: true,
-      showsPoint: (scene) => countOff(scene, 'control-plane') > 0 && isApi(scene, 'down'),
+      asserts: [some('host', { role: 'control-plane', isOn: false }), requests('api', 'fails')],
       tasks: [
         {
           id: 'off',

@@ -1,6 +1,6 @@
 /* The tasks that all four clusters of the HA chapter share: lose hosts, then try a change. */
+import { between, hasQuorum, requests, some, type Fact } from '../../observers/account/facts.ts';
 import type { MachineSnapshot, Scene } from '../../observers/scene-shape.ts';
-import { countOff, isApi } from '../kit/checks/points.ts';
 import { matches } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import type { ChecklistTask } from '../kit/definition/steps.ts';
@@ -50,12 +50,14 @@ function hasLostQuorum(scene: Scene): boolean {
   return members.filter(({ isOn }) => isOn).length <= members.length / 2;
 }
 
-/** Two control-plane nodes are off, no request fails, and the shop has all its pods. */
-export function hasSurvivedTwo(scene: Scene): boolean {
-  const shop = scene.cluster?.workloads.find(({ name }) => name === 'shop');
-  const isScaled = shop === undefined || shop.ready >= (shop.desired ?? 0);
-  return countOff(scene, 'control-plane') >= 2 && isApi(scene, 'up') && isScaled;
-}
+export const SURVIVES_TWO: readonly Fact[] = [
+  between(2, Infinity, 'host', { role: 'control-plane', isOn: false }),
+  hasQuorum(true),
+  requests('api', 'works'),
+];
+
+/** A new replica has to wait for the controller manager's failover, which is slower than the API's. */
+export const SHOP_IS_READY: Fact = some('workload', { name: 'shop', isFullyReady: true });
 
 /** Until the load balancer and etcd have noticed a lost host, a request may time out. */
 function findFailover({ scene }: LabView): Miss | undefined {

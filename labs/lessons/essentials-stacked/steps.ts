@@ -1,4 +1,4 @@
-import { componentsOf, countOff, hasStatus, isApi } from '../kit/checks/points.ts';
+import { between, hasQuorum, requests, some } from '../../observers/account/facts.ts';
 import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
 import { leads as startsAsLeader } from '../kit/starts/starts.ts';
 import {
@@ -81,7 +81,10 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy', 'Deployment/shop'],
       hides: ['tunnel'],
       starts: [hasShop],
-      showsPoint: (scene) => hasStatus(scene, API_SERVER, 'stopped') && isApi(scene, 'up'),
+      asserts: [
+        some('component', { name: API_SERVER, status: 'stopped' }),
+        requests('api', 'works'),
+      ],
       tasks: [
         {
           id: 'stop',
@@ -138,11 +141,10 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kube-controller-manager', 'haproxy', 'Deployment/shop'],
       hides: ['tunnel'],
       starts: [startsAsLeader('cp-1', MANAGER), hasShop],
-      showsPoint: (scene) =>
-        hasStatus(scene, MANAGER, 'stopped') &&
-        componentsOf(scene, MANAGER).some(
-          ({ role, status }) => role === 'leader' && status === 'running',
-        ),
+      asserts: [
+        some('component', { name: MANAGER, status: 'stopped' }),
+        some('component', { name: MANAGER, status: 'running', role: 'leader' }),
+      ],
       tasks: [
         {
           id: 'holder',
@@ -195,7 +197,11 @@ export const lab = declareLab({
       hides: ['tunnel'],
       isDiagramSpoiler: true,
       starts: [hasShop],
-      showsPoint: (scene) => countOff(scene, 'control-plane') >= 2 && isApi(scene, 'down'),
+      asserts: [
+        between(2, Infinity, 'host', { role: 'control-plane', isOn: false }),
+        hasQuorum(false),
+        requests('api', 'fails'),
+      ],
       tasks: [
         {
           id: 'one-off',

@@ -1,4 +1,4 @@
-import { countOff, hasJustServed, hasStatus, podsOf } from '../kit/checks/points.ts';
+import { some } from '../../observers/account/facts.ts';
 import { findShopLoss, hasShop } from '../kit/essentials/shop.ts';
 import { CURL_SHOP } from '../kit/essentials/steps.ts';
 import { off, stopped } from '../kit/starts/starts.ts';
@@ -82,8 +82,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'containerd', 'pods'],
       hides: ['kube-proxy', 'tunnel'],
       starts: [withoutHello],
-      showsPoint: (scene) =>
-        podsOf(scene, 'hello').some(({ isReady, restarts }) => isReady && restarts > 0),
+      asserts: [some('pod', { app: 'hello', isReady: true, hasCrashed: true })],
       tasks: [
         {
           id: 'create',
@@ -183,7 +182,10 @@ export const lab = declareLab({
       hides: ['coredns'],
       isDiagramSpoiler: true,
       starts: [hasShop],
-      showsPoint: (scene) => hasStatus(scene, 'kube-proxy', 'frozen') && hasJustServed(scene),
+      asserts: [
+        some('component', { name: 'kube-proxy', status: 'frozen' }),
+        some('appRequest', { result: 'ok', isRecent: true }),
+      ],
       tasks: [
         proxyTask('Freeze', 'Select `kube-proxy` on `worker-1`, and freeze it.'),
         {
@@ -206,7 +208,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'tunnel', 'pods'],
       starts: [hasShop, spread],
       needs: [podOnWorker1],
-      showsPoint: (scene) => hasStatus(scene, 'kubelet', 'stopped'),
+      asserts: [some('component', { name: 'kubelet', status: 'stopped' })],
       tasks: [
         {
           id: 'read',
@@ -239,7 +241,7 @@ export const lab = declareLab({
       highlight: ['worker-1'],
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [stopped('worker-1', 'kubelet')],
-      showsPoint: ({ cluster }) => cluster?.nodes.some(({ isReady }) => !isReady) === true,
+      asserts: [some('node', { isReady: false })],
       tasks: [
         {
           id: 'wait',
@@ -285,15 +287,11 @@ export const lab = declareLab({
       highlight: ['worker-2'],
       focus: ['kube-apiserver', 'kube-controller-manager', 'kubelet', 'pods'],
       starts: [hasShop, off('worker-1')],
-      showsPoint(scene) {
-        const pods = podsOf(scene, 'shop');
-        const others = pods.filter(({ isEvicted }) => !isEvicted);
-        const wanted = scene.cluster?.workloads.find(({ name }) => name === 'shop')?.desired;
-        const ready = others.filter(({ isReady, isRunning }) => isReady && isRunning);
-        return (
-          countOff(scene, 'worker') > 0 && others.length < pods.length && ready.length === wanted
-        );
-      },
+      asserts: [
+        some('host', { role: 'worker', isOn: false }),
+        some('pod', { app: 'shop', isEvicted: true }),
+        some('workload', { name: 'shop', isFullyReady: true }),
+      ],
       tasks: [
         {
           id: 'wait',

@@ -1,6 +1,7 @@
+import { exactly, hasQuorum, none, requests } from '../../observers/account/facts.ts';
+import { API_SERVERS_SERVE } from '../../observers/account/recovery.ts';
 import { withoutConfigMap } from '../kit/checks/api-objects.ts';
-import { countInRotation, countServing } from '../kit/checks/checks.ts';
-import { countOff, isApi } from '../kit/checks/points.ts';
+import { countInRotation } from '../kit/checks/checks.ts';
 import { off } from '../kit/starts/starts.ts';
 import {
   anyAnswer,
@@ -82,6 +83,11 @@ export const lab = declareLab({
       starts: [withoutConfigMap('one-is-enough')],
       essentialAction: 'power-off cp-2',
       repeats: { lab: 'essentials-external', step: 'external', whatIsNew: 'only the explanation' },
+      asserts: [
+        exactly(2, 'host', { role: 'control-plane', isOn: false }),
+        none('component', { name: 'etcd', isWorking: false }),
+        requests('api', 'works'),
+      ],
       tasks: [
         {
           id: 'off',
@@ -109,6 +115,7 @@ export const lab = declareLab({
       starts: [off('cp-1'), off('cp-2')],
       formerGoal: listedWithoutMember,
       essentialAction: 'power-off etcd-1',
+      asserts: [exactly(1, 'host', { role: 'etcd', isOn: false }), ...API_SERVERS_SERVE],
       tasks: [
         {
           id: 'on',
@@ -169,6 +176,11 @@ export const lab = declareLab({
       needs: [{ ...power('off', 'etcd-1'), topic: 'etcd-1' }],
       essentialAction: 'power-off',
       repeats: { lab: 'essentials-external', step: 'external', whatIsNew: 'etcd’s own status' },
+      asserts: [
+        exactly(2, 'host', { role: 'etcd', isOn: false }),
+        hasQuorum(false),
+        requests('api', 'fails'),
+      ],
       tasks: [
         { id: 'off', ...powerTask('off', ['etcd-2'], 'Power off `etcd-2` as well.') },
         {
@@ -205,10 +217,7 @@ export const lab = declareLab({
       breaks: /^etcd-\d$/,
       formerGoal: listedAndRecovered,
       essentialAction: 'power-on etcd-2',
-      showsPoint: (scene) =>
-        countOff(scene, 'etcd') === 1 &&
-        isApi(scene, 'up') &&
-        countInRotation(scene) === countServing(scene, 'kube-apiserver'),
+      asserts: [hasQuorum(true), ...API_SERVERS_SERVE],
       tasks: [
         {
           id: 'first',

@@ -1,5 +1,5 @@
+import { some } from '../../observers/account/facts.ts';
 import { findFreeze, findNotResumed } from '../kit/checks/frozen-api-server.ts';
-import { componentsOf } from '../kit/checks/points.ts';
 import { frozen, leads } from '../kit/starts/starts.ts';
 import { condition, declareLab, goal, power, shown } from '../kit/tasks/index.ts';
 import {
@@ -111,15 +111,14 @@ export const lab = declareLab({
       starts: [leads('cp-1', 'kube-controller-manager')],
       essentialAction: '-STOP',
       // The liveness probe ends the freeze before a slow reader gets to the explanation.
-      showsPoint(scene) {
-        const server = componentsOf(scene, 'kube-apiserver').find(
-          ({ status }) => status === 'frozen',
-        );
-        const leader = componentsOf(scene, 'kube-controller-manager').find(
-          ({ role }) => role === 'leader',
-        );
-        return server !== undefined && leader !== undefined && leader.host !== server.host;
-      },
+      asserts: [
+        some('component', { name: 'kube-apiserver', status: 'frozen' }),
+        some('component', {
+          name: 'kube-controller-manager',
+          role: 'leader',
+          localApiServer: 'running',
+        }),
+      ],
       tasks: [
         {
           id: 'freeze',

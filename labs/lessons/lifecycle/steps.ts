@@ -1,3 +1,4 @@
+import { none, some } from '../../observers/account/facts.ts';
 import { withoutDeployment } from '../kit/checks/api-objects.ts';
 import {
   anyOf,
@@ -13,7 +14,6 @@ import {
   waitTask,
   waitUntil,
 } from '../kit/tasks/index.ts';
-import { isReportKilled, isShopDraining, isShopOutOfService } from './points.ts';
 import {
   checkStable,
   checkStartupProbe,
@@ -163,7 +163,10 @@ export const lab = declareLab({
       starts: [...serving('catalog'), ...serving('shop')],
       needs: [shopReady, exists('services/shop'), exists('pods/catalog')],
       essentialAction: 'html/index.html',
-      showsPoint: isShopOutOfService,
+      asserts: [
+        some('pod', { app: 'shop', isRunning: true, isReady: false }),
+        some('service', { name: 'shop', hasReadyEndpoint: false }),
+      ],
       tasks: [
         {
           id: 'move',
@@ -291,7 +294,7 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [withoutDeployment('report')],
       essentialAction: 'set resources',
-      showsPoint: isReportKilled,
+      asserts: [some('pod', { app: 'report' }), none('pod', { app: 'report', hasCrashed: false })],
       tasks: [
         {
           id: 'apply',
@@ -333,7 +336,10 @@ export const lab = declareLab({
       starts: [...serving('catalog'), ...serving('shop', isRunning), withoutPage],
       needs: [shopRunning, exists('services/shop')],
       essentialAction: 'kubectl delete',
-      showsPoint: isShopDraining,
+      asserts: [
+        some('pod', { app: 'shop', isRunning: true, isReady: false, isTerminating: true }),
+        some('service', { name: 'shop', hasReadyEndpoint: false }),
+      ],
       tasks: [
         {
           id: 'ready',

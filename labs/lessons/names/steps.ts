@@ -1,4 +1,4 @@
-import { isNotReady } from '../kit/checks/points.ts';
+import { none, some } from '../../observers/account/facts.ts';
 import { asSpecified } from '../kit/starts/specs.ts';
 import {
   advising,
@@ -287,10 +287,11 @@ export const lab = declareLab({
       starts: [...shop, onBothWorkers],
       needs: [hasTools, network.shopSpread],
       essentialAction: 'cut',
-      showsPoint: ({ cluster, links }) =>
-        links.some(({ state }) => state === 'cut') &&
-        cluster?.nodes.every(({ isReady }) => isReady) === true &&
-        cluster.requests.findLast(({ kind }) => kind === 'request')?.result === 'failed',
+      asserts: [
+        some('faultyLink', { state: 'cut' }),
+        none('node', { isReady: false }),
+        some('appRequest', { result: 'failed' }),
+      ],
       tasks: [
         {
           id: 'partition',
@@ -344,10 +345,7 @@ export const lab = declareLab({
       // The node's pods are evicted after five minutes, which mustn't restart the step.
       needs: [briefly(hasTools), network.shopSpread],
       essentialAction: 'conflist off',
-      showsPoint: (scene) =>
-        scene.machines.some(
-          ({ hasLostPodNetwork, name }) => hasLostPodNetwork && isNotReady(scene, name),
-        ),
+      asserts: [some('node', { hasLostPodNetwork: true, isReady: false })],
       tasks: [
         {
           id: 'rename',

@@ -1,3 +1,4 @@
+import { between, some } from '../../observers/account/facts.ts';
 import type { Focus } from '../kit/definition/focus.ts';
 import { asSpecified, deploymentSpec } from '../kit/starts/specs.ts';
 import { keyExists } from '../kit/starts/starts.ts';
@@ -16,7 +17,6 @@ import {
 } from '../kit/tasks/index.ts';
 import * as deletion from './deletion.ts';
 import * as drain from './drain.ts';
-import * as points from './points.ts';
 import * as starts from './starts.ts';
 import * as updates from './updates.ts';
 
@@ -212,7 +212,12 @@ export const lab = declareLab({
       ],
       formerGoal: drain.wasDrainedWithinBudget,
       essentialAction: 'patch pdb',
-      showsPoint: points.isDraining,
+      asserts: [
+        some('node', { name: 'worker-1', isCordoned: true }),
+        some('workload', { name: 'shop', hasSlackInBudget: true }),
+        // The last eviction uses up the budget until the new pod is ready.
+        between(4, Infinity, 'pod', { app: 'shop', node: 'worker-2' }),
+      ],
       tasks: [
         {
           id: 'relax',
@@ -294,7 +299,7 @@ export const lab = declareLab({
       starts: [starts.schedulable, starts.orphaned],
       needs: [deletion.orphansToKeep],
       essentialAction: 'create deployment',
-      showsPoint: points.hasAdopted,
+      asserts: [some('workload', { kind: 'Deployment', name: 'shop', ready: 4 })],
       tasks: [
         {
           id: 'create',
@@ -337,7 +342,7 @@ export const lab = declareLab({
       starts: [starts.released],
       essentialAction: ':null',
       predictsReversal: true,
-      showsPoint: points.isHeld,
+      asserts: [some('apiRequest', { isHeldByFinalizer: true })],
       tasks: [
         {
           id: 'create',

@@ -1,4 +1,4 @@
-import { hasStatus, isNotReady } from '../kit/checks/points.ts';
+import { some } from '../../observers/account/facts.ts';
 import { answering } from '../kit/starts/starts.ts';
 import {
   anyAnswer,
@@ -259,8 +259,10 @@ export const lab = declareLab({
       starts: [answering],
       needs: [exists('pods/web-1')],
       essentialAction: 'stop containerd',
-      showsPoint: (scene) =>
-        hasStatus(scene, 'containerd', 'stopped') && isNotReady(scene, 'worker-1'),
+      asserts: [
+        some('component', { name: 'containerd', status: 'stopped' }),
+        some('node', { name: 'worker-1', isReady: false }),
+      ],
       tasks: [
         {
           id: 'stop',

@@ -1,3 +1,4 @@
+import { between, none, some } from '../../observers/account/facts.ts';
 import { findPod, withoutDeployment } from '../kit/checks/api-objects.ts';
 import type { Focus } from '../kit/definition/focus.ts';
 import { asSpecified, deploymentSpec, podSpec } from '../kit/starts/specs.ts';
@@ -16,7 +17,6 @@ import * as cordon from './cordon.ts';
 import { findsDecision } from './decision.ts';
 import * as alone from './no-scheduler.ts';
 import * as selector from './node-selector.ts';
-import * as points from './points.ts';
 import * as cpu from './requests.ts';
 import { checkManifest, checkPlacement, yourTurnStarts } from './your-turn.ts';
 
@@ -173,7 +173,7 @@ export const lab = declareLab({
       needs: [stopped],
       formerGoal: selector.wasLabeledAndListed,
       essentialAction: 'kubectl label',
-      showsPoint: points.isPickyRejected,
+      asserts: [some('pod', { app: 'picky', isRejected: true })],
       tasks: [
         {
           id: 'start',
@@ -262,7 +262,10 @@ export const lab = declareLab({
       starts: cpu.fitStarts,
       needs: [cpu.tooBig],
       essentialAction: 'kubectl delete',
-      showsPoint: points.isRolloutStuck,
+      asserts: [
+        // With five replicas, `maxSurge` and `maxUnavailable` leave room for three new pods.
+        between(3, Infinity, 'pod', { app: 'big', isRejected: true }),
+      ],
       tasks: [
         {
           id: 'lower',
@@ -311,7 +314,11 @@ export const lab = declareLab({
       formerGoal: cordon.wasSeenCrowded,
       essentialAction: 'create deployment',
       predictsReversal: true,
-      showsPoint: points.isStillCrowded,
+      asserts: [
+        none('node', { isCordoned: true }),
+        some('pod', { app: 'small', node: 'worker-2' }),
+        none('pod', { app: 'small', node: ['worker-1', undefined] }),
+      ],
       tasks: [
         {
           id: 'cordon',

@@ -1,5 +1,6 @@
+import { exactly, hasQuorum, none, requests, some } from '../../observers/account/facts.ts';
+import { API_SERVERS_SERVE } from '../../observers/account/recovery.ts';
 import { countInRotation, countPoweredOff, findObject } from '../kit/checks/checks.ts';
-import { componentsOf } from '../kit/checks/points.ts';
 import { ensure, manifestMoved, off } from '../kit/starts/starts.ts';
 import {
   anyAnswer,
@@ -103,6 +104,11 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'haproxy', 'kubelet'],
       formerGoal: listedWithoutMember,
       essentialAction: 'etcd.yaml',
+      asserts: [
+        some('component', { host: 'cp-2', name: 'etcd', status: 'stopped' }),
+        some('backend', { host: 'cp-2', isOn: true, isUp: false }),
+      ],
+      clearestWith: [some('node', { name: 'cp-2', isReady: false })],
       tasks: [
         {
           id: 'stop',
@@ -136,6 +142,11 @@ export const lab = declareLab({
       starts: [manifestMoved('cp-2', 'etcd')],
       formerGoal: listedWithMemberBack,
       essentialAction: 'etcd.yaml',
+      asserts: [
+        none('component', { name: 'etcd', isWorking: false }),
+        ...API_SERVERS_SERVE,
+        none('node', { isReady: false }),
+      ],
       tasks: [
         {
           id: 'start',
@@ -172,6 +183,11 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
       formerGoal: listedWithoutServer,
       essentialAction: 'manifests/kube-apiserver.yaml',
+      asserts: [
+        some('component', { name: 'kube-apiserver', status: 'stopped' }),
+        none('component', { name: 'etcd', isWorking: false }),
+      ],
+      clearestWith: [requests('api', 'works'), some('backend', { isUp: false })],
       tasks: [
         {
           id: 'stop',
@@ -218,6 +234,12 @@ export const lab = declareLab({
       formerGoal: listedWithOneOff,
       essentialAction: 'power-off',
       repeats: { lab: 'essentials-stacked', step: 'stacked', whatIsNew: 'why you run three nodes' },
+      asserts: [
+        exactly(1, 'host', { role: 'control-plane', isOn: false }),
+        hasQuorum(true),
+        requests('api', 'works'),
+      ],
+      clearestWith: API_SERVERS_SERVE,
       tasks: [
         {
           id: 'start',
@@ -257,6 +279,12 @@ export const lab = declareLab({
       formerGoal: failedWithTwoOff,
       essentialAction: 'power-off',
       repeats: { lab: 'essentials-stacked', step: 'stacked', whatIsNew: 'etcd’s own status' },
+      asserts: [
+        exactly(2, 'host', { role: 'control-plane', isOn: false }),
+        hasQuorum(false),
+        requests('api', 'fails'),
+        some('pod', { node: ['worker-1', 'worker-2'], isRunning: true }),
+      ],
       tasks: [
         { id: 'off', ...powerTask('off', ['cp-2'], 'Power off `cp-2` as well.') },
         {
@@ -313,6 +341,7 @@ export const lab = declareLab({
       breaks: /^cp-\d$/,
       formerGoal: listedWithBothBack,
       essentialAction: 'power-on cp-3',
+      asserts: [hasQuorum(true), ...API_SERVERS_SERVE],
       tasks: [
         {
           id: 'first',
@@ -353,12 +382,11 @@ export const lab = declareLab({
       starts: [noFourthVoter, noWrongPeer],
       breaks: /^cp-3/,
       essentialAction: 'member remove',
-      showsPoint: (scene) =>
-        scene.cluster?.nodes.every(({ name }) => name !== 'cp-3') === true &&
-        componentsOf(scene, 'etcd').some(
-          ({ host, problem, status }) =>
-            host === 'cp-3' && status === 'off' && problem !== 'removed',
-        ),
+      asserts: [
+        none('node', { name: 'cp-3' }),
+        some('component', { host: 'cp-3', name: 'etcd', status: 'off' }),
+        none('component', { host: 'cp-3', name: 'etcd', problem: 'removed' }),
+      ],
       tasks: [
         {
           id: 'delete',

@@ -1,4 +1,4 @@
-import { countOff, podsOf } from '../kit/checks/points.ts';
+import { some } from '../../observers/account/facts.ts';
 import {
   advising,
   component,
@@ -144,11 +144,7 @@ export const lab = declareLab({
       starts: starts.claim,
       essentialAction: 'kubectl apply',
       // The scheduler has chosen a node, so only the provisioner is missing.
-      showsPoint: ({ cluster }) =>
-        cluster?.storage?.some(
-          ({ claim, node }) =>
-            claim?.name === 'cache-data' && claim.status === 'Pending' && node !== undefined,
-        ) === true,
+      asserts: [some('claim', { name: 'cache-data', status: 'Pending', hasNode: true })],
       tasks: [
         {
           id: 'scale-down',
@@ -387,9 +383,10 @@ export const lab = declareLab({
       needs: [failure.terminating('db-1')],
       breaks: /worker-1/,
       essentialAction: 'nodeshutdown',
-      showsPoint: (scene) =>
-        countOff(scene, 'worker') > 0 &&
-        podsOf(scene, 'db-1').some(({ isRunning, node }) => isRunning && node === 'worker-2'),
+      asserts: [
+        some('host', { role: 'worker', isOn: false }),
+        some('pod', { name: 'db-1', node: 'worker-2', isRunning: true }),
+      ],
       tasks: [
         {
           id: 'off',

@@ -1,4 +1,4 @@
-import { hasStatus, isApi } from '../kit/checks/points.ts';
+import { requests, some } from '../../observers/account/facts.ts';
 import { wasRun } from '../kit/checks/programs.ts';
 import { asSpecified, deploymentSpec, keptIfWorking, serviceSpec } from '../kit/starts/specs.ts';
 import { answering, ensure, keyExists } from '../kit/starts/starts.ts';
@@ -125,11 +125,10 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'tunnel', 'pods'],
       starts: [answering],
       essentialAction: '-A INPUT',
-      showsPoint: ({ cluster, machines }) =>
-        machines.some(({ closedPorts }) => closedPorts?.includes(10250)) &&
-        cluster?.actions?.some(
-          ({ status, subresource }) => subresource === 'log' && status === 500,
-        ) === true,
+      asserts: [
+        some('closedPort', { port: 10250 }),
+        some('action', { subresource: 'log', status: 500 }),
+      ],
       tasks: [
         {
           id: 'block',
@@ -288,7 +287,10 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'tunnel', 'pods'],
       starts: [answering],
       essentialAction: 'manifests/kube-apiserver.yaml',
-      showsPoint: (scene) => hasStatus(scene, 'kube-apiserver', 'stopped') && isApi(scene, 'down'),
+      asserts: [
+        some('component', { name: 'kube-apiserver', status: 'stopped' }),
+        requests('api', 'fails'),
+      ],
       tasks: [
         {
           id: 'stop',

@@ -1,4 +1,4 @@
-import { isLatestRequest } from '../kit/checks/points.ts';
+import { some } from '../../observers/account/facts.ts';
 import {
   briefly,
   condition,
@@ -156,7 +156,7 @@ export const lab = declareLab({
       starts: [withoutBilling, serving, unrestricted, withoutPod('one')],
       needs: [needsServer],
       essentialAction: 'kubectl apply',
-      showsPoint: (scene) => isLatestRequest(scene, 'create pods/one', 201),
+      asserts: [some('apiRequest', { request: 'create pods/one', status: 201 })],
       tasks: [
         {
           id: 'register',
@@ -197,7 +197,7 @@ export const lab = declareLab({
       starts: [withoutBilling, serving, defaulting, unrestricted, withoutPod('two')],
       needs: [condition('the validating webhook set to `Fail`', failsClosed)],
       essentialAction: '--replicas=0',
-      showsPoint: (scene) => isLatestRequest(scene, 'create pods/two', 500),
+      asserts: [some('apiRequest', { request: 'create pods/two', status: 500 })],
       tasks: [
         {
           id: 'scale',
@@ -238,7 +238,7 @@ export const lab = declareLab({
       starts: [...stopped, withoutPod('two')],
       needs: [briefly(exists(VALIDATING)), needsOutage, briefly(gone('pods/two'))],
       essentialAction: 'Ignore',
-      showsPoint: (scene) => isLatestRequest(scene, 'create pods/two', 201),
+      asserts: [some('apiRequest', { request: 'create pods/two', status: 201 })],
       tasks: [
         {
           id: 'ignore',

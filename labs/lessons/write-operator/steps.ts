@@ -1,3 +1,4 @@
+import { some } from '../../observers/account/facts.ts';
 import { condition, declareLab, exists, goal, look, shown, typed } from '../kit/tasks/index.ts';
 import { fillIn } from '../write-scheduler/reader-program.ts';
 import {
@@ -182,13 +183,10 @@ export const lab = declareLab({
       highlight: ['operator.ts'],
       ...fromHello,
       essentialAction: 'solutions/',
-      showsPoint: ({ cluster }) => {
-        const hello = cluster?.workloads.filter(({ name }) => name === 'hello') ?? [];
-        return (
-          hello.some(({ ready }) => ready === 3) &&
-          hello.some(({ custom }) => custom?.status.includes('readyReplicas: 2'))
-        );
-      },
+      asserts: [
+        some('workload', { name: 'hello', ready: 3 }),
+        some('customStatus', { name: 'hello', line: 'readyReplicas: 2' }),
+      ],
       tasks: [
         {
           id: 'code',

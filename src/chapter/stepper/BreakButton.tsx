@@ -5,14 +5,17 @@ import { breakSomething } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
 
 export default function BreakButton({ session, step }: { session: LabSession; step: StepText }) {
-  const start = (): void => {
-    breakSomething(session, step);
+  const onBroken = (): void => {
     const task = progressOf(session, step).task?.text ?? '';
     announce(`One component is now down, and the diagram is hidden. ${task}`, 'reply');
   };
   return (
     <div class="q-task-help">
-      <button type="button" class="q-primary" onClick={start}>
+      <button
+        type="button"
+        class="q-primary"
+        onClick={() => breakSomething(session, step, onBroken)}
+      >
         Break something
       </button>
     </div>

@@ -23,6 +23,7 @@ import { followTicks } from './follow-ticks.ts';
 import KeyMoment from './KeyMoment.tsx';
 import { isUnsolved } from './mystery.ts';
 import { labOf, outlines, pages, shownPage, stepOf } from './pages.ts';
+import PointNote from './PointNote.tsx';
 import { skip } from './repeat-notes.ts';
 import { noteArrival, progressOf } from './step-progress.ts';
 import { goToPage } from './stepper.ts';
@@ -30,6 +31,11 @@ import { foldOf } from './task-fold.ts';
 import { fillInCommand } from './task-subjects.ts';
 import TaskCard from './TaskCard.tsx';
 import { PutInTerminal } from './TaskText.tsx';
+
+const EXPLANATION_PARTS = [
+  ['.q-point-note', PointNote],
+  ['.q-key-moment', KeyMoment],
+] as const;
 
 export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
   const { session } = props;
@@ -51,10 +57,12 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     staticLists.set(place, [...place.children]);
     place.replaceChildren();
     render(withTerminal(h(Checklist, { session, step, fold, outputs })), place);
-    const offer = pageOf(step.id)!.querySelector('.q-key-moment');
-    if (!offer) continue;
-    staticLists.set(offer, []);
-    render(h(KeyMoment, { session, step }), offer);
+    for (const [selector, Part] of EXPLANATION_PARTS) {
+      const slot = pageOf(step.id)!.querySelector(selector);
+      if (!slot) continue;
+      staticLists.set(slot, []);
+      render(h(Part, { session, step }), slot);
+    }
   }
   page.subscribe((shown) => labOf(shown) === session.words.id && showStep(session, stepOf(shown)));
   // Starting over goes back to the lab's first step, and the text follows.

@@ -1,13 +1,46 @@
 /* For a step with `suspects`: one of them is stopped in secret, and the reader has to name it. */
+import { effect, untracked } from '@preact/signals';
 import type { StepText, Suspect } from '../../../labs/lessons/kit/definition/steps.ts';
+import { holdAll } from '../../../labs/observers/account/facts.ts';
+import { SETTLED } from '../../../labs/observers/account/recovery.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { openSheet } from '../../ui/sheet.ts';
 import { progressOf } from './step-progress.ts';
 
-export function breakSomething(session: LabSession, { suspects = [] }: StepText): void {
+/** Cancels a fault that's waiting for the step's setup. */
+let cancel: (() => void) | undefined;
+
+/**
+ * Stops one of the suspects. In a cluster that's broken or still recovering, the symptom could be
+ * another component's, so the step is set up first.
+ */
+export function breakSomething(session: LabSession, step: StepText, onBroken: () => void): void {
+  const setupOf = () => session.steps.value.find(({ id }) => id === step.id)?.setup;
+  const scene = session.scene.value;
+  const isSettled = !setupOf() && scene !== undefined && holdAll(scene, SETTLED);
+  const inject = (): void => {
+    stopSuspect(session, step);
+    onBroken();
+  };
+  cancel?.();
+  openSheet();
+  if (isSettled || setupOf() === 'done') return inject();
+
+  if (!setupOf()) session.solve(step.id, true);
+  let hasRun = false;
+  cancel = effect(() => {
+    const setup = setupOf();
+    hasRun ||= setup === 'running';
+    const isShown = session.shownStep.value === step.id;
+    if (isShown && (setup === 'running' || (!setup && !hasRun))) return;
+    cancel?.();
+    if (isShown && setup === 'done') untracked(inject);
+  });
+}
+
+function stopSuspect(session: LabSession, { suspects = [] }: StepText): void {
   const candidates = suspects.filter(({ canFail }) => canFail);
   const { machine, unit } = candidates[Math.floor(Math.random() * candidates.length)]!;
-  openSheet();
   session.fault({ kind: 'stop', machine, unit }, '', { name: 'Break something' });
   session.shownPart.value = 'terminal';
 }

@@ -31,8 +31,7 @@ export function keyMomentOf(session: LabSession, step: StepText): KeyMoment | un
   const latest = history.keptInside.value[step.id];
   const kept = latest && result?.tasksDoneUs?.includes(latest.doneUs) ? latest : undefined;
   const inputs = recordStore?.inputs.value ?? [];
-  const atUs =
-    kept?.scene.atUs ?? (result?.point ? result.point.atUs : findKeyMoment(step, result, inputs));
+  const atUs = kept?.scene.atUs ?? findKeyMoment(step, result, inputs);
   return atUs !== undefined && atUs >= history.startUs.value ? { atUs, kept } : undefined;
 }
 

@@ -22,12 +22,16 @@ export function findStepStart(
   return Math.max(setup?.atUs ?? 0, ...ends.filter((endUs) => endUs <= firstUs));
 }
 
-/** When the task that shows the step's point had taken effect, if it was done in this run. */
+/**
+ * When this run showed the step's point, if it did. The host finds that for a point that asserts
+ * facts. For any other, it's when the key task had taken effect.
+ */
 export function findKeyMoment(
   { tasks = [] }: Pick<StepText, 'tasks'>,
   result: StepResult | undefined,
   inputs: readonly RecordedInput[],
 ): number | undefined {
+  if (result?.point) return result.point.atUs;
   const key = findKeyTask(tasks);
   const doneUs = result?.tasksDoneUs?.[key];
   if (doneUs === undefined) return undefined;

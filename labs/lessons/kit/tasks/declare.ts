@@ -1,5 +1,5 @@
 /* Turns a lab's declaration into its text, which pages load, and the checks that a host runs. */
-import type { Scene } from '../../../observers/scene-shape.ts';
+import type { Fact } from '../../../observers/account/facts.ts';
 import { checklistStep } from '../checklists/steps.ts';
 import type { Check, LabView, Lesson } from '../definition/lesson.ts';
 import type { ChecklistTask, LessonText, Repeat, StepText } from '../definition/steps.ts';
@@ -41,10 +41,12 @@ export interface Step extends Omit<StepText, 'text' | 'hints' | 'solution' | 'ta
   /** Also passes the step on a team's page, which may have an earlier release's commands. */
   readonly formerGoal?: (view: LabView) => boolean;
   /**
-   * Whether a scene shows the step's point. The key moment is then when that became true, and the
-   * diagram goes back to it if it's over when the explanation opens. See ../checks/points.ts.
+   * The facts that the step's point asserts, if it's about a state of the cluster. The key moment
+   * is when they came to hold, and the page says so if they never did, or no longer do.
    */
-  readonly showsPoint?: (scene: Scene) => boolean;
+  readonly asserts?: readonly Fact[];
+  /** Facts that the point doesn't need, but that the key moment waits for if the run had them. */
+  readonly clearestWith?: readonly Fact[];
   /** Set if the step runs an experiment from Essentials again. */
   readonly repeats?: Repeat;
   /**
@@ -142,7 +144,8 @@ const NOT_TEXT: readonly string[] = [
   'after',
   'breaks',
   'formerGoal',
-  'showsPoint',
+  'asserts',
+  'clearestWith',
   'repeats',
   'essentialAction',
   'predictsReversal',

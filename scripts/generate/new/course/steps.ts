@@ -13,6 +13,7 @@ import {
   pod,
   waitUntil,
 } from '../../../../labs/lessons/kit/tasks/index.ts';
+import { some } from '../../../../labs/observers/account/facts.ts';
 
 function isReady(view: LabView): boolean {
   const { conditions = [] } = readObject<Node>(view, '/registry/minions/worker-1')?.status ?? {};
@@ -34,6 +35,8 @@ export const lab = declareLab({
       highlight: ['worker-1/kubelet'],
       // A test runs the solution without this command, and expects the step to stay open.
       essentialAction: 'stop kubelet',
+      // The lab's key moment is when the facts of the step's point came to hold.
+      asserts: [some('node', { name: 'worker-1', isReady: false })],
       tasks: [
         {
           id: 'pod',
