@@ -31,8 +31,9 @@ it('drops the oldest scenes when it’s full, and spends nothing on a repeated o
 
 it('follows a failure with no kernel step, and drops the oldest entries', () => {
   const kernel = new Kernel('history');
-  const readHealth = () => ({ api: { level: 'down', reason: String(kernel.nowUs) } }) as const;
-  const read = (): Scene => ({ ...sceneOf(kernel.nowUs), health: readHealth() });
+  const readHealth = () => ({ api: { level: 'down', subject: String(kernel.nowUs) } }) as const;
+  const etcd = { members: 0, available: 0, needed: 1, hasQuorum: false };
+  const read = (): Scene => ({ ...sceneOf(kernel.nowUs), etcd, health: readHealth() });
   const log = new HistoryLog(kernel, Object.assign(read, { readHealth }));
   kernel.run(2 * (ITEMS_MAX + 10) * SECOND);
   expect(log.entries).toHaveLength(ITEMS_MAX);

@@ -9,8 +9,10 @@ const NARRATION = 'src/lab/narration/';
 const WORDS = /^(?:lead|rest|clause|text|label)$/;
 /** These return words. */
 const FORMATTER = /^format[A-Z]/;
-const STRING_METHODS =
-  /^(?:includes|(?:starts|ends)With|(?:last)?[iI]ndexOf|match(?:All)?|search|replace(?:All)?|slice|substring|split|at)$/;
+const STRING_METHODS = [
+  ...['includes', 'startsWith', 'endsWith', 'indexOf', 'lastIndexOf', 'match', 'matchAll'],
+  ...['search', 'replace', 'replaceAll', 'slice', 'substring', 'split', 'at'],
+];
 /** It withholds a sentence that has an untaught term. */
 const FILTER = 'isAside';
 
@@ -43,7 +45,7 @@ function listRead(node: ts.Node): readonly ts.Node[] {
   if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return [];
   const { expression, name } = node.expression;
   if (name.text === 'test' || name.text === 'exec') return node.arguments;
-  return STRING_METHODS.test(name.text) ? [expression] : [];
+  return STRING_METHODS.includes(name.text) ? [expression] : [];
 }
 
 function isInFilter(node: ts.Node): boolean {

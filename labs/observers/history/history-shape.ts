@@ -4,7 +4,7 @@ import type { RANK } from './events/change.ts';
 
 export type EventRanks = typeof RANK;
 
-/** Something that changed between two scenes. Its subject, text and label are made from its fact. */
+/** Something that changed between two scenes. Its words are made from its fact. */
 export interface ClusterEvent {
   readonly fact: EventFact;
   /** Names it in a question to _Why?_. */

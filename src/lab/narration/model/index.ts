@@ -7,8 +7,8 @@
  *   3. the reader's last change in this step, which also outranks the restarts that it causes
  *   4. what the reader last looked up, or else that all is well
  *
- * A sentence names the fact that it's about, and the rules in mechanisms.ts and consequences.ts refine
- * it from that. Nothing matches or edits its words, except to withhold a spoiler or an untaught term.
+ * A sentence names the fact that it's about, which mechanisms.ts and consequences.ts read to refine
+ * it. See ../README.md.
  *
  * Aim at 105 characters, which is one line on a laptop. Never count down: it's also spoken.
  */
