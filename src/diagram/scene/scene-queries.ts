@@ -12,8 +12,6 @@ import {
 } from '../../../labs/observers/account/components.ts';
 import { processesOf, type ProcessView } from './processes.ts';
 
-export { componentsOf };
-
 export function findProcess(scene: Scene, { host, name }: ConnectionEnd): ProcessView | undefined {
   const machine = findHost(scene, host);
   return machine && processesOf(machine).find((process) => process.name === name);

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Scene, WhyAnswer } from '../../../labs/host/protocol/protocol.ts';
-import { componentsOf } from '../../diagram/scene/scene-queries.ts';
+import { componentsOf } from '../../../labs/observers/account/components.ts';
 import type { LabSession } from '../session/lab-session.ts';
 
 /** Whether the cluster may have changed since the lab gave this answer. */
