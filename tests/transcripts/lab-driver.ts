@@ -29,7 +29,8 @@ import { findIncidentLab } from '../../labs/host/incident/find-lab.ts';
 import { Controls } from '../../labs/host/server/controls.ts';
 import { findJumpProblem } from '../../labs/host/protocol/calendar.ts';
 import type { Fault, WhyAnswer, WhyQuery } from '../../labs/host/protocol/protocol.ts';
-import { formatWhy, parseWhyQuery } from '../../labs/host/reporter/why-text.ts';
+import { findWhyQuery, parseWhyQuery } from '../../labs/host/reporter/why-query.ts';
+import { formatWhy } from '../../labs/host/reporter/why-text.ts';
 import { openRerun } from '../../labs/host/reporter/rerun.ts';
 import { followCluster, type StateReader } from '../../labs/observers/state/index.ts';
 import type { ClusterState } from '../../labs/observers/state/state-shape.ts';
@@ -175,7 +176,9 @@ export class LabDriver {
     const [last, prompt] = [output.pop() ?? '', stripControls(tty.mainPrompts.at(-1)?.text ?? '')];
     if (last !== prompt && last.endsWith(prompt)) output.push(last.slice(0, -prompt.length));
     if (tookUs >= SECOND / 10) output.push(`… ${(tookUs / SECOND).toFixed(1)} s`);
-    return output;
+    const ran = session.commands.at(-1);
+    const query = ran?.line === line && findWhyQuery(line, ran.code);
+    return query ? [...output, ...formatWhy(this.why(query))] : output;
   }
 
   #jump(days: number): string[] {

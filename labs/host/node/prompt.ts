@@ -1,6 +1,6 @@
 import { findJumpProblem } from '../protocol/calendar.ts';
 import type { LabRequest, WhyQuery } from '../protocol/protocol.ts';
-import { parseWhyQuery } from '../reporter/why-text.ts';
+import { parseWhyQuery } from '../reporter/why-query.ts';
 
 /** A parsed line from the control prompt. The kind `words` carries a message to print. */
 export type PromptCommand =

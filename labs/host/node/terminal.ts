@@ -242,6 +242,10 @@ class NodeTerminal {
       this.#explainFreeze(reply.ssh?.[this.#words.firstTerminal]?.freeze);
     } else if (reply.type === 'steps') {
       this.#announce(reply.steps);
+    } else if (reply.type === 'command' && reply.why) {
+      const { why } = reply;
+      // The lab is in the middle of a report.
+      setTimeout(() => this.#isShutDown || this.#askWhy(why));
     } else if (reply.type === 'why') {
       this.#printAbovePrompt(formatAnswer(reply.answer));
     } else if (reply.type === 'http') {

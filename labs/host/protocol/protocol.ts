@@ -335,8 +335,8 @@ export type LabReply =
       readonly firstTerminal: string;
     }
   | { readonly type: 'output'; readonly terminal: string; readonly text: string }
-  /** A command line has just ended. Replayed commands aren't reported. */
-  | { readonly type: 'command'; readonly line: string; readonly code: number }
+  /** A command line has just ended, and asked `why` if that's set. A replay reports none. */
+  | { readonly type: 'command'; readonly line: string; readonly code: number; why?: WhyQuery }
   /** The last command line of a replay, which *Why?* may still be about. */
   | { readonly type: 'last-command'; readonly line: string; readonly code: number }
   | SceneReply

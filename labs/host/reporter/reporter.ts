@@ -13,6 +13,7 @@ import { HistoryReport } from './history-report.ts';
 import { firstInputOf } from './entered-line.ts';
 import { describeShells } from './shell-report.ts';
 import type { StateFeed } from './state-feed.ts';
+import { findWhyQuery } from './why-query.ts';
 
 /** The minimum interval between scenes. The diagram doesn't need them more often. */
 const SCENE_MS = 100;
@@ -132,7 +133,8 @@ export class Reporter {
     if (recorded) this.#reply({ type: 'recorded', ...recorded });
     this.reportOutput();
     for (const { line, code } of this.#takeCommands()) {
-      if (pacer) this.#reply({ type: 'command', line, code });
+      const why = findWhyQuery(line, code);
+      if (pacer) this.#reply({ type: 'command', line, code, ...(why && { why }) });
     }
     // While the kernel waits for a module, the cluster is mid-update. Don't check or draw it.
     if (session.isStalled) return;

@@ -3,7 +3,7 @@ import { observeCluster, type StateReader } from '../../observers/state/index.ts
 import { explain, isFailure, refuse } from '../../observers/why/index.ts';
 import { explainOnTimeline } from '../../observers/why/past/index.ts';
 import type { WhyAnswer, WhyQuery } from '../protocol/protocol.ts';
-import { parseWhyQuery } from './why-text.ts';
+import { parseWhyQuery } from './why-query.ts';
 import type { LabContext } from '../server/running-lab.ts';
 import type { Session } from '../session.ts';
 import { openRerun } from './rerun.ts';

@@ -1,20 +1,6 @@
 /* *Why?* as text, for terminal labs and transcripts. */
-import { SECOND } from '../../cluster/kernel/index.ts';
 import { formatTime } from '../../observers/why/finding.ts';
-import type { WhyAnswer, WhyQuery } from '../protocol/protocol.ts';
-
-const AT = /(?:^| )--at[ =](?:(\d+):)?(\d+):([0-5]\d)(?= |$)/;
-
-/** Parses `SUBJECT [-n NAMESPACE] [--at MM:SS]`, where kubectl's `KIND NAME` is a subject too. */
-export function parseWhyQuery(words: readonly string[]): WhyQuery {
-  const text = words.join(' ');
-  const [flag = '', namespace] = /(?:^| )(?:-n ?|--namespace[ =])(\S+)/.exec(text) ?? [];
-  const [time = '', hours = 0, minutes, seconds] = AT.exec(text) ?? [];
-  // The end of that second, to include everything that an answer dates to it.
-  const atUs = ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds) + 1) * SECOND - 1;
-  const subject = text.replace(time, '').replace(flag, '').trim().replace(/ +/g, '/') || 'command';
-  return { subject, ...(namespace && { namespace }), ...(time && { atUs }) };
-}
+import type { WhyAnswer } from '../protocol/protocol.ts';
 
 /** The mechanism, one line for each link, and then one for each cause. */
 export function formatWhy(answer: WhyAnswer): string[] {

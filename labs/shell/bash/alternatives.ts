@@ -5,10 +5,12 @@
  */
 import type { Process, Task } from '../../cluster/kernel/index.ts';
 import { baseName, containerOf, machineOf } from '../../cluster/machine/index.ts';
+import { WHY_HELP } from '../why-line.ts';
 import { absentPrograms, imageHints, onOtherHosts } from './absent-program-table.ts';
 
 /** Returns a hint to print after "command not found", if there is one. */
 export function suggestAlternative(name: string, process: Process): string | undefined {
+  if (name === 'why') return WHY_HELP;
   if (containerOf(process)) return suggestForImage(name, process);
   if (onOtherHosts.includes(name) && !isHostProgram(name, process)) {
     return `${name} is not installed on this host in this lab.\n`;

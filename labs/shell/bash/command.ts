@@ -1,3 +1,4 @@
+import { isWhyLine } from '../why-line.ts';
 import { WordList } from './word-list.ts';
 import type { Assignment, Command } from 'unbash';
 import {
@@ -243,8 +244,10 @@ export function* findCommand(shell: Shell, name: string): Task<Found | number> {
   const path = isPath ? shell.resolve(name) : shell.findExecutable(name);
   const status = path === undefined ? undefined : shell.files.stat(path);
   if (path === undefined || name === '') {
-    yield* shell.printError(`${name}: command not found`);
-    const hint = (yield* loadModule('linux-tools')).suggestAlternative(name, shell.process);
+    const isQuestion = shell.isInteractive && isWhyLine(shell.source);
+    if (!isQuestion) yield* shell.printError(`${name}: command not found`);
+    const { suggestAlternative } = yield* loadModule('linux-tools');
+    const hint = isQuestion ? undefined : suggestAlternative(name, shell.process);
     if (hint !== undefined) yield* shell.process.warn(hint);
     return 127;
   }

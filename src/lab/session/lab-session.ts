@@ -377,6 +377,7 @@ export class LabSession extends LabState {
         return this.#fail(reply.cause ? loadFailures[reply.cause] : crashed(reply.message));
       default:
         this.show(reply);
+        if (reply.type === 'command' && reply.why) this.askWhy(reply.why);
     }
   }
 

@@ -156,7 +156,8 @@ export class LabState {
   protected show(reply: LabReply): void {
     switch (reply.type) {
       case 'command':
-        this.why.handleCommand(reply.line, reply.code);
+        if (reply.why) this.why.handleTyped();
+        else this.why.handleCommand(reply.line, reply.code);
         for (const listener of this.onCommand) listener(reply.line, reply.code);
         return;
       case 'last-command':

@@ -72,6 +72,12 @@ export class WhyState {
     batch(() => (this.query.value = this.reply.value = undefined));
   }
 
+  /** The button is hidden while *Why?* isn't offered, but `why` can always be typed. */
+  handleTyped(): void {
+    if (this.isOffered.peek()) return;
+    this.#lab.statusMessage.value = 'Why? is off for now, because it could give away the answer.';
+  }
+
   /** Drops a reply to a question that has been closed or replaced since. */
   handleAnswer(answer: WhyAnswer): void {
     const { query } = answer;

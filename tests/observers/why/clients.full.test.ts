@@ -1,6 +1,7 @@
 /* A failed request is explained from what its client noted, and “healthy” needs evidence. */
 import { expect, test } from 'vitest';
-import { formatWhy, parseWhyQuery } from '../../../labs/host/reporter/why-text.ts';
+import { parseWhyQuery } from '../../../labs/host/reporter/why-query.ts';
+import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import { sampled } from '../../sampling.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 

@@ -1,6 +1,7 @@
 /* Most faults here are repaired before the question, so that only the past can explain them. */
 import { expect, test } from 'vitest';
-import { formatWhy, parseWhyQuery } from '../../../labs/host/reporter/why-text.ts';
+import { parseWhyQuery } from '../../../labs/host/reporter/why-query.ts';
+import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import { sampled } from '../../sampling.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 

@@ -1,3 +1,4 @@
+import { WHY_HELP } from '../../why-line.ts';
 import { quoteWord } from '../quote.ts';
 import { rejectOption, type Builtin } from './builtin.ts';
 
@@ -69,6 +70,7 @@ export const help: Builtin = function* (shell, argv) {
       `help: no help topics match \`${name}'.  ` +
         `Try \`help help' or \`man -k ${name}' or \`info ${name}'.`,
     );
+    if (name === 'why') yield* shell.process.warn(WHY_HELP);
     return 1;
   }
   const head = 'GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)\n';
@@ -77,6 +79,10 @@ export const help: Builtin = function* (shell, argv) {
   yield* shell.process.print(
     name === undefined ? `${head}${text} ${names}\n` : `${name}: a shell builtin.\n`,
   );
+  // It's for the reader, and not for a file or a pipe.
+  if (name === undefined && shell.process.streams[1]?.terminal) {
+    yield* shell.process.print(`\n${WHY_HELP}`);
+  }
   return 0;
 };
 

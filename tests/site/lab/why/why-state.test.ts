@@ -58,6 +58,22 @@ test('shows only the reply to the open question, until the lab restarts', () => 
   expect(session.why.query.value).toBeUndefined();
 });
 
+test('typing `why` asks, and leaves the failed command as the button’s subject', () => {
+  const { session, asked, reply } = openLab();
+  reply({ type: 'command', line: 'etcdctl get a', code: 1 });
+  reply({ type: 'command', line: 'why', code: 127, why: { subject: 'command' } });
+  expect(asked.at(-1)).toEqual({ type: 'why', query: { subject: 'command' } });
+  expect(session.why.failedClient.value).toBe('etcdctl');
+});
+
+test('typing `why` during a puzzle asks nothing, and says so', () => {
+  const { session, asked, reply } = openLab({ isUnguided: true });
+  session.showStep('second');
+  reply({ type: 'command', line: 'why', code: 127, why: { subject: 'command' } });
+  expect(asked.filter(({ type }) => type === 'why')).toEqual([]);
+  expect(session.statusMessage.value).toMatch(/give away/);
+});
+
 test.each<Partial<StepText>>([{ isUnguided: true }, { suspects: [] }, { culprit: 'noisy' }])(
   'a step with %j closes the answer, and hides Why? until it has passed',
   (puzzle) => {
