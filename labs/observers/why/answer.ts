@@ -10,6 +10,7 @@ import {
 } from './finding.ts';
 import { lessons } from './lessons.ts';
 import { mergeParallel, sortByDepth } from './parallel.ts';
+import type { Origin } from './recording/change-log.ts';
 import { whyNoApi } from './rules/api-clients.ts';
 import { currentNamespace } from './rules/kubeconfigs.ts';
 import { whyAdminForbidden } from './rules/rbac.ts';
@@ -162,7 +163,14 @@ function clauseOf(world: World, { did, origin, repair }: Cause): string {
     return `${did} ${clauseOf(world, repair)} at ${formatTime(repair.origin.atUs)}`;
   // An incident's setup may stand for a person, a script or a package upgrade.
   if (world.isIncident && origin?.by === 'setup') return `a change ${did}`;
-  return origin ? `${origin.by ? ACTORS[origin.by] : 'a script'} ${did}` : did;
+  return origin ? `${nameActor(origin)} ${did}` : did;
+}
+
+/** The reader chose kubeadm's command, but not each file and unit that it changed. */
+function nameActor({ by, kubeadm }: Origin): string {
+  if (by !== 'reader' || !kubeadm) return by ? ACTORS[by] : 'a script';
+  const end = kubeadm.findIndex((word, at) => at > 0 && !/^[a-z][a-z-]*$/.test(word));
+  return `\`${['kubeadm', ...kubeadm.slice(1, end < 0 ? undefined : end)].join(' ')}\``;
 }
 
 function describeCause(world: World, cause: Cause): WhyCause {

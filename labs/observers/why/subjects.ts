@@ -1,5 +1,5 @@
 /* Turns what the reader asked about into a question, and the first rule to try. */
-import type { KubeObject, Node, PersistentVolumeClaim, Service } from '../../cluster/api/index.ts';
+import type { HorizontalPodAutoscaler, KubeObject, Node, PersistentVolumeClaim, Service } from '../../cluster/api/index.ts';
 import type { ObservedHost } from '../state/hosts.ts';
 import type { ComponentName } from '../state/state-shape.ts';
 import { describeObject, keyOf } from './blame/objects.ts';
@@ -12,6 +12,8 @@ import { findFailedCommand, nameCommand, whyCommandFails } from './rules/command
 import { whyProbesFail } from './rules/component-probes.ts';
 import { whyWorkloadFails } from './rules/controllers.ts';
 import { whyFull } from './rules/disks.ts';
+import { whyNotSetUp } from './rules/joins.ts';
+import { whyNotScaling } from './rules/metrics.ts';
 import { whyDrainBlocked } from './rules/refusals.ts';
 import { whyHeld, whyNamespaceStays } from './rules/finalizers.ts';
 import { currentNamespace } from './rules/kubeconfigs.ts';
@@ -78,6 +80,7 @@ const KINDS = Object.entries({
   DaemonSet: 'ds',
   Job: 'job',
   CronJob: 'cj',
+  HorizontalPodAutoscaler: 'hpa',
 });
 const USAGE =
   'Ask about node/NAME, pod/NAME, deployment/NAME, service/NAME, pvc/NAME, namespace/NAME, ' +
@@ -183,7 +186,9 @@ function askAboutHost(world: World, host: ObservedHost): Inquiry {
   const node = findNode(world, host.name);
   if (node) return askAboutNode(world, node, host);
   const off = whyOff(world, host);
-  const findings = off ? [off] : [whyFull(world, host), ...whyPartsFail(world, host)];
+  const unset = whyNotSetUp(world, host);
+  const own = (): Findings => (unset ? [unset] : whyPartsFail(world, host));
+  const findings = off ? [off] : [whyFull(world, host), ...own()];
   return {
     question: `What’s wrong with ${host.name}?`,
     findings,
@@ -343,6 +348,8 @@ function askAboutObject(world: World, object: KubeObject): Inquiry {
       );
     case 'PersistentVolumeClaim':
       return inquiry([whyClaimUnbound(world, object as PersistentVolumeClaim)], 'is bound');
+    case 'HorizontalPodAutoscaler':
+      return inquiry([whyNotScaling(world, object as HorizontalPodAutoscaler)], 'reports no error');
     case 'Namespace':
       return inquiry([whyNamespaceStays(world, object)], 'is Active');
     default:

@@ -5,6 +5,7 @@ import { blameRestore } from '../blame/etcd-data.ts';
 import { blameDeletion, changesOf, describeObject, keyOf } from '../blame/objects.ts';
 import { causeOf, formatTime, latestOf, type Finding } from '../finding.ts';
 import type { Change } from '../recording/change-log.ts';
+import { whyNotSetUp } from '../rules/joins.ts';
 import { whyAllEmpty } from '../rules/restores.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
@@ -96,6 +97,12 @@ function whyUserDeleted(world: World, key: string, deletion: Deletion): Finding 
   const origin = changesOf(world, key).find(({ number }) => number === deletion.number + 1);
   const causes = [causeOf(origin ?? deletion, `deleted ${title}`)];
   if (object.kind === 'Node') {
+    const host = world.host(name);
+    const unset = host && whyNotSetUp(world, host);
+    if (unset) {
+      const text = `The Node object ${name} was deleted, and only a \`kubeadm join\` can bring it back.`;
+      return { text, place: name, causes, because: [unset] };
+    }
     const text =
       `The Node object ${name} was deleted, and a kubelet registers its node only ` +
       'when it starts.';

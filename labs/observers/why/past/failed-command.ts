@@ -45,7 +45,9 @@ export function* explainFailure(
         startedAtUs === process.startedAtUs,
     );
   let sample: Sample | undefined;
-  for (const share of tookUs >= SECOND ? SAMPLES : []) {
+  // kubeadm keeps retrying, so a fault that ended before it gave up didn't stop it.
+  const mayBeStuck = tookUs >= SECOND && command.program !== 'kubeadm';
+  for (const share of mayBeStuck ? SAMPLES : []) {
     const atUs = process.startedAtUs + Math.round(share * tookUs);
     const world = yield* worldAt(rerun, atUs);
     const twin = findTwin();

@@ -33,6 +33,8 @@ export interface Origin {
   readonly argv: readonly string[] | undefined;
   /** The fault that made the change. If it's the reader's, they clicked, and ran no command. */
   readonly fault?: Fault | undefined;
+  /** The arguments of the kubeadm that made the change, by itself or through another program. */
+  readonly kubeadm?: readonly string[] | undefined;
 }
 
 /** What each kind of change stores, and after the colon, what its subject is. */
@@ -273,6 +275,7 @@ export class ChangeLog implements ChangeJournal {
       host: actor?.host.name,
       argv: kind === 'command' ? actor?.command : actor?.argv,
       fault: this.#fault,
+      kubeadm: kind === 'command' ? undefined : findKubeadm(actor)?.argv,
     };
     const changes = [...(subjects.get(subject) ?? []), change].slice(-CHANGES_PER_SUBJECT_MAX);
     setNewest(subjects, subject, changes, SUBJECTS_PER_KIND_MAX);
@@ -291,6 +294,11 @@ function listFilesUnder({ files }: Machine, folder: string): string[] {
 }
 
 const programOf = ({ argv }: Process): string => baseName(argv[0] ?? '');
+
+function findKubeadm(actor: Process | undefined): Process | undefined {
+  const parent = actor?.host.processes.get(actor.parentPid);
+  return [actor, parent].find((process) => process && programOf(process) === 'kubeadm');
+}
 
 /** An interactive shell that sshd started. A subshell has the same arguments, but no command. */
 const isLoginShell = ({ argv, command, host, parentPid }: Process): boolean =>

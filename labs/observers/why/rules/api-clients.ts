@@ -21,7 +21,9 @@ import { whyApiServerFails } from './api-servers.ts';
 import { whyExpired } from './certificates.ts';
 import { KubeconfigFile } from './kubeconfigs.ts';
 import { whyBalancerFails, whyNoFailover } from './load-balancers.ts';
+import { nameOf, whyNotRunning } from './processes.ts';
 import { whyForbidden } from './rbac.ts';
+import { withPendingRepair } from './repairs.ts';
 
 type Client = ComponentName | 'kubectl';
 
@@ -67,7 +69,7 @@ export function whyNoApiAt(
   );
   const isOpen = open && hostAt(world, host, open.remote.address);
   const used = isOpen ? { ...target, authority: `${open.remote.address}:${port}` } : target;
-  return whyNoAnswer(world, host, used, ['haproxy', 'kube-apiserver'], (server) => {
+  const failures = whyNoAnswer(world, host, used, ['haproxy', 'kube-apiserver'], (server) => {
     if (server.name !== 'haproxy') return [whyApiServerFails(world, server.host)];
     const found = whyBalancerFails(world, server.host, process, localPort);
     const behind = present(found?.because ?? []);
@@ -76,6 +78,39 @@ export function whyNoApiAt(
     const isVirtual =
       resolve(host, used.authority).address === world.cluster.topology.virtual?.address;
     return [found, isVirtual ? whyNoFailover(world, server.host) : undefined];
+  });
+  const bypass = failures.length > 0 && whyNoFallback(world, host, target, name, failures);
+  return bypass ? [bypass] : failures;
+}
+
+/** For a client that was pointed at one API server, while the load balancer has others. */
+function whyNoFallback(
+  world: World,
+  client: ObservedHost,
+  target: Target,
+  name: Client,
+  because: readonly Finding[],
+): Finding | undefined {
+  const server = hostAt(world, client, resolve(client, target.authority).address);
+  const servers = world.hostsOf('kube-apiserver');
+  // kubeadm points a control plane node's components at their own API server.
+  if (!server || server === client || !servers.includes(server)) return undefined;
+  const cause = target.blame();
+  const isTold = because.some(({ causes = [] }) => causes.some((told) => told?.did === cause?.did));
+  if (!cause || isTold) return undefined;
+  const hasFallback =
+    world.hostsOf('haproxy').some((host) => !whyNotRunning(world, host, 'haproxy')) &&
+    servers.some((other) => other !== server && !whyApiServerFails(world, other));
+  if (!hasFallback) return undefined;
+  const user = name === 'kubectl' ? name : nameOf(client, name);
+  const text = `The kubeconfig of ${user} bypasses the load balancer, and depends on ${server.name} alone.`;
+  return withPendingRepair(world, {
+    text,
+    mechanism: text,
+    place: name === 'kubectl' ? client.name : `${client.name}/${name}`,
+    topic: 'balancer',
+    because,
+    causes: [cause],
   });
 }
 

@@ -2,7 +2,7 @@
 import type { Pod, Service } from '../../../cluster/api/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameDeletion } from '../blame/objects.ts';
-import { latestOf, present, quote, type Cause, type Finding } from '../finding.ts';
+import { firstOf, latestOf, present, quote, type Cause, type Finding, type Findings } from '../finding.ts';
 import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
 import { hostAt, resolve } from './addresses.ts';
@@ -11,13 +11,15 @@ import { whyExpired } from './certificates.ts';
 import { whyUnresolved } from './dns.ts';
 import { whyJoinFails } from './joins.ts';
 import { whyKubectlFails } from './kubectl.ts';
+import { TOO_MANY_LEARNERS, whyLearnersWait } from './members.ts';
 import { whyBlocked } from './network.ts';
 import { whyPodFails } from './pods.ts';
 import { whyOff } from './power.ts';
 import { whyEtcdFails } from './quorum.ts';
 import { whyNoRuntime } from './runtime.ts';
 import { whyFrozen } from './service-rules.ts';
-import { whyServiceFails } from './services.ts';
+import { sandboxOf, selectPods, targetPortOf, whyServiceFails } from './services.ts';
+import { whyConfigIgnored, whyUnsupported } from './unsimulated.ts';
 
 const NAME_MAX_CHARS = 40;
 /** The gRPC codes with which a working etcd member turns a request down. */
@@ -76,15 +78,35 @@ export function whyCommandFails(world: World, command: ClientRun): Finding {
       ? `failed${line ? `: ${quote(line)}` : ''}`
       : 'is still waiting';
   const text = `${program}${where} ${result}.`;
-  const because =
-    program === 'kubectl'
-      ? whyKubectlFails(world, host, command)
-      : program === 'kubeadm'
-        ? whyJoinFails(world, host, command)
-        : program === 'crictl'
-          ? present([whyNoRuntime(world, host)])
-          : whyDialsFail(world, host, command);
+  const isFinal = process.exit !== undefined && !/^warning/i.test(line ?? '');
+  const because = firstOf(
+    () => [isFinal ? whyUnsupported(line) : undefined],
+    () => whyProgramFails(world, host, command),
+  );
   return { text, place: host.name, because, otherwise: adviceFor(command) };
+}
+
+function whyProgramFails(world: World, host: ObservedHost, run: ClientRun): Findings {
+  if (run.program === 'kubectl') return whyKubectlFails(world, host, run);
+  if (run.program === 'kubeadm') return whyJoinFails(world, host, run);
+  if (run.program === 'crictl') return [whyNoRuntime(world, host)];
+  if (TOO_MANY_LEARNERS.test(run.error)) return whyLearnersWait(world);
+  return isAnswered(run) ? whyWrongPage(world, run) : whyDialsFail(world, host, run);
+}
+
+/** For an HTTP error from a pod, whether the request went to it or to its Service. */
+function whyWrongPage(world: World, { dials }: ClientRun): Findings {
+  const [address, portText] = [...dials].at(-1)?.split(':') ?? [];
+  const port = Number(portText);
+  const { pods, services } = world.sources.stored;
+  for (const service of services()) {
+    const { clusterIP, ports = [], selector } = service.spec;
+    const used = ports.find((entry) => port === (clusterIP === address ? entry.port : entry.nodePort));
+    const [pod] = used && selector ? selectPods(world, service, { matchLabels: selector }) : [];
+    if (pod) return [whyConfigIgnored(world, pod, targetPortOf(service, pod, used!.port) ?? port)];
+  }
+  const pod = pods().find(({ spec, status }) => status?.podIP === address && !spec.hostNetwork);
+  return [pod && whyConfigIgnored(world, pod, port)];
 }
 
 /** That no rule applies doesn't show that the cluster is healthy. */
@@ -98,7 +120,6 @@ function adviceFor(run: ClientRun): string {
 
 function whyDialsFail(world: World, host: ObservedHost, run: ClientRun): Finding[] {
   const { dials, process, program, server, tls = '' } = run;
-  if (isAnswered(run)) return [];
   const operands = process.argv.slice(1).map((word) => word.replace(/^\w+@/, ''));
   // These two ask a nameserver themselves, and not through the resolver.
   const asked = /^(nslookup|dig)$/.test(program)
@@ -173,8 +194,17 @@ export function whyDialFails(world: World, client: ObservedHost, authority: stri
   return present([
     port === 2379
       ? (whyEtcdFails(world, host) ?? whyExpired(world, host, 'etcd'))
-      : pod && (whyPodFails(world, pod) ?? whyFrozen(world, pod)),
+      : pod && whyPodSilent(world, pod, port),
   ]);
+}
+
+function whyPodSilent(world: World, pod: Pod, port: number): Finding | undefined {
+  const isClosed = sandboxOf(world, pod)?.netns.listeners.has(port) === false;
+  return (
+    whyPodFails(world, pod) ??
+    whyFrozen(world, pod) ??
+    (isClosed ? whyConfigIgnored(world, pod, port) : undefined)
+  );
 }
 
 /** A container needn't declare its ports, and the sample web server doesn't. */

@@ -1,4 +1,4 @@
-/* Why one of a pod's containers can't start, keeps exiting, or fails a probe. */
+/* Why one of a pod's containers can't start, or keeps exiting. */
 import type { KubeObject, Pod } from '../../../cluster/api/index.ts';
 import { SECOND } from '../../../cluster/kernel/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
@@ -15,22 +15,21 @@ import {
 } from '../blame/objects.ts';
 import { blameStop } from '../blame/stops.ts';
 import { blameError, blameWorkload, RECOVERY_US } from '../blame/workloads.ts';
-import { excerptOf, formatCount, latestOf, quote, type Cause, type Finding } from '../finding.ts';
+import { latestOf, quote, type Cause, type Finding } from '../finding.ts';
 import { findFatal, readPodLog } from '../logs.ts';
 import type { World } from '../world.ts';
 import { whyDependencyFails } from './dependencies.ts';
 import { whyPodLacksApi } from './pod-clients.ts';
 import { hasKey, MISSING_KEY, whyNotRetried } from './pod-repairs.ts';
-import { recoveryOf } from './recovery.ts';
+import { whyFailingLiveness, whyProbeFails, whyUnready } from './probes.ts';
 import { describeBackOff, triedBefore } from './repairs.ts';
+import { whyUnsupported } from './unsimulated.ts';
 
-type Container = Pod['spec']['containers'][number];
-type Status = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
+export type Container = Pod['spec']['containers'][number];
+export type Status = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 
 /** In a crash loop, a container looks fine for a while after each restart. */
 const RECENT_RESTART_US = 60 * SECOND;
-/** A new pod's first probe can come before it listens, and the next is 10 seconds later. */
-const FIRST_PROBES_US = 15 * SECOND;
 /** A higher exit code is this plus a signal's number. */
 const SIGNAL_EXIT_CODE = 128;
 
@@ -88,7 +87,7 @@ function hasRecovered(world: World, { lastState, state }: Status): boolean {
 }
 
 /** The write that gave one container's field its value. */
-function blameContainer(
+export function blameContainer(
   world: World,
   pod: Pod,
   container: string,
@@ -231,8 +230,10 @@ function whyExiting(
   const error = exit.reason === 'StartError' ? (exit.message ?? '') : (fatal?.text ?? '');
   const isFinal = pod.status?.phase === 'Failed';
   const starved =
+    (exit.exitCode === 0 ? undefined : whyUnsupported(error)) ??
     whyPodLacksApi(world, pod, host, fatal?.atUs) ??
     (fatal && !isFinal ? whyDependencyFails(world, pod, host, fatal) : undefined);
+  if (exit.exitCode === 0 && !starved) return whyRestartedAnyway(world, pod, title);
   return {
     text:
       `${title} ${isFinal ? 'exited' : 'keeps exiting'} with code ` +
@@ -245,35 +246,18 @@ function whyExiting(
   };
 }
 
-/** The API shows such a container as running, and even as ready, until it has exited. */
-function whyFailingLiveness(
-  world: World,
-  pod: Pod,
-  { name, restartCount, state }: Status,
-): Finding | undefined {
-  const probe = pod.spec.containers.find((one) => one.name === name)?.livenessProbe;
-  if (!probe || !state?.running) return undefined;
-  const startUs = world.timeOf(state.running.startedAt);
-  const events = world
-    .events(pod)
-    .filter(({ involvedObject }) => involvedObject?.fieldPath === `spec.containers{${name}}`);
-  const lastUs = (pattern: RegExp): number =>
-    world.timeOf(events.findLast(({ message = '' }) => pattern.test(message))?.lastTimestamp);
-  const { failureThreshold = 3, periodSeconds = 10, timeoutSeconds = 1 } = probe;
-  const failedUs = lastUs(/^Liveness probe failed/);
-  const isKilled = lastUs(/failed liveness probe/) > startUs;
-  const isCurrent = world.kernel.nowUs - failedUs <= (periodSeconds + timeoutSeconds + 1) * SECOND;
-  if (!isKilled && !(failedUs > startUs && isCurrent)) return undefined;
-  const effect = restartCount > 0 ? 'keeps restarting it' : 'is stopping it';
-  const lead =
-    `The container ${name} of ${pod.metadata.name} fails its liveness probe` +
-    (isKilled || restartCount > 0 ? `, so the kubelet ${effect}` : '');
-  const grace = probe.terminationGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds;
+function whyRestartedAnyway(world: World, pod: Pod, title: string): Finding {
+  const text = `${title} keeps exiting with code 0, and \`restartPolicy: Always\` restarts it even after a success.`;
+  const advice =
+    'Give it a command that keeps running. For work that ends, use a Job or `restartPolicy: Never`.';
   return {
-    ...whyProbeFails(world, pod, name, 'liveness', lead),
-    next: isKilled
-      ? `The container has up to ${grace} seconds to exit before the kubelet kills it.`
-      : `The kubelet stops the container after ${formatCount(failureThreshold, 'failure')} in a row.`,
+    text,
+    mechanism: text,
+    remarks: [advice],
+    topic: 'crashLoops',
+    evidence: [`kubectl describe ${argumentsOf(pod)}`, 'Completed'],
+    causes: [blameError(world, pod, '')],
+    otherwise: 'Compare its command with what the image is meant to run.',
   };
 }
 
@@ -291,66 +275,5 @@ function whyOutOfMemory(world: World, pod: Pod, name: string, title: string): Fi
     topic: 'crashLoops',
     evidence: [`kubectl describe ${argumentsOf(pod)}`, 'OOMKilled'],
     causes: [latestOf([blameWorkload(world, pod), limited])],
-  };
-}
-
-function whyUnready(
-  world: World,
-  pod: Pod,
-  host: ObservedHost,
-  { name, ready, started, state }: Status,
-): Finding | undefined {
-  const container = pod.spec.containers.find((one) => one.name === name);
-  if (ready || !state?.running || !(container?.readinessProbe || container?.startupProbe))
-    return undefined;
-  const { name: podName } = pod.metadata;
-  const isStartingUp = container.startupProbe && !started;
-  const probe = container.readinessProbe && !isStartingUp ? 'readiness' : 'startup';
-  const lead = `${podName} fails its ${probe} probe, so it isn’t ready`;
-  const starved = whyPodLacksApi(world, pod, host);
-  if (starved) return { text: `${lead}.`, topic: 'readiness', because: [starved] };
-  const hasFailed = world.events(pod).some(({ reason }) => reason === 'Unhealthy');
-  return hasFailed ? whyProbeFails(world, pod, name, probe, lead) : undefined;
-}
-
-function whyProbeFails(
-  world: World,
-  pod: Pod,
-  container: string,
-  probe: 'liveness' | 'readiness' | 'startup',
-  lead: string,
-): Finding {
-  const failure = world
-    .events(pod)
-    .findLast(
-      ({ message = '', reason }) =>
-        reason === 'Unhealthy' && message.toLowerCase().startsWith(probe),
-    );
-  const detail = failure?.message?.replace(/^\w+ probe failed: ?/, '') ?? '';
-  const read = (one: Container): unknown => one[`${probe}Probe`];
-  const own = blameContainer(world, pod, container, `that ${probe} probe`, read, true);
-  // A probe that passed for a while isn't at fault: something has changed inside the container.
-  const wasReady = pod.status?.conditions?.some(
-    ({ lastTransitionTime, type }) =>
-      type === 'Ready' &&
-      probe === 'readiness' &&
-      world.timeOf(lastTransitionTime) > world.timeOf(pod.status?.startTime) + 5 * SECOND,
-  );
-  const cause = wasReady ? undefined : blameError(world, pod, detail, own);
-  const isNew = world.kernel.nowUs - world.timeOf(pod.status?.startTime) < FIRST_PROBES_US;
-  const isStarting = probe === 'readiness' && isNew && !wasReady && !cause;
-  return {
-    ...(isStarting && {
-      mechanism: `${pod.metadata.name} is new, and is waiting for its readiness probe to pass.`,
-      isExpected: true,
-      recovery: recoveryOf(world, pod),
-    }),
-    text: `${lead}${detail ? `: ${quote(detail)}` : ''}.`,
-    topic: probe === 'readiness' ? 'readiness' : 'liveness',
-    evidence: failure && [`kubectl describe ${argumentsOf(pod)}`, excerptOf(detail)],
-    causes: [cause],
-    otherwise:
-      'Compare the probe with what the container serves, ' +
-      `and read \`kubectl logs ${argumentsOf(pod).slice(4)}\`.`,
   };
 }

@@ -21,6 +21,7 @@ import { whyNoApi } from './api-clients.ts';
 import { whyNoEtcd } from './api-servers.ts';
 import { whyExpired } from './certificates.ts';
 import { whyFull } from './disks.ts';
+import { whyMemberLeftOver } from './members.ts';
 import { isOverdue, stuck } from './overdue.ts';
 import { whyOverloaded } from './overload.ts';
 import { blameBoot } from './power.ts';
@@ -52,6 +53,8 @@ export function whyCrashing(world: World, host: ObservedHost, name: ComponentNam
   if (overload) return { text: `${title} ran out of memory and was killed.`, because: [overload] };
   const held = whyHeldBack(world, host, name) ?? whyDraining(world, host, name);
   if (held) return held;
+  const leftOver = name === 'etcd' && whyMemberLeftOver(world, host);
+  if (leftOver) return { text: `${title} exits when it starts.`, because: [leftOver] };
   const [unstarted, refusedUs] = whyUnstarted(world, host, name) ?? [];
   const fatal = unstarted ? undefined : findFatal(readFailedRun(world, host, name));
   const error = unstarted ?? fatal?.text ?? '';

@@ -1,18 +1,25 @@
 /* Why kubeadm fails. Most of its errors explain themselves, apart from those about the cluster. */
 import { parseTimestamp } from '../../../cluster/api/index.ts';
 import { EPOCH_SECONDS, SECOND, type Process } from '../../../cluster/kernel/index.ts';
-import type { EtcdView } from '../../../cluster/etcd/index.ts';
 import { resolvePath } from '../../../cluster/machine/index.ts';
+import { KUBELET_CONF } from '../../../topology/empty-host.ts';
+import { CLIENT_PORT } from '../../health/etcd.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { findCommand } from '../blame/actions.ts';
 import { describeFileChange, listFileChanges } from '../blame/files.ts';
 import { blameDeletion, changesOf, keyOf } from '../blame/objects.ts';
-import { causeOf, present, type Finding } from '../finding.ts';
+import { causeOf, firstOf, formatList, present, type Cause, type Finding } from '../finding.ts';
 import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
 import { blameTime } from './certificates.ts';
 import { whyDialFails } from './commands.ts';
+import { listMembers, TOO_MANY_LEARNERS, whyLearnersWait, whyMemberLeftOver } from './members.ts';
+import { whyBlocked } from './network.ts';
+import { whyEtcdFails } from './quorum.ts';
 import { whyNoRuntime } from './runtime.ts';
+
+/** kubeadm reads etcd's endpoints from the API, so an error about those is the API's. */
+const ETCD_PHASE = /^error(?!.*list of etcd endpoints).*etcd/m;
 
 export function whyJoinFails(
   world: World,
@@ -42,30 +49,64 @@ export function whyJoinFails(
   }
   const token = /token (?:ID|id) "(\w+)"/.exec(error)?.[1];
   if (token) return [whyTokenUnknown(world, token)];
-  const members = world
-    .hostsOf('etcd')
-    .flatMap((one) => world.view<EtcdView>(one, 'etcd')?.members() ?? []);
-  if (
-    /^error.*etcd/m.test(error) &&
-    !host.process('etcd') &&
-    members.some(({ name }) => name === host.name)
-  ) {
-    const reset = findCommand(world, 'kubeadm', / reset\b/, host);
-    const causes = [causeOf(reset, `reset ${host.name} without removing its etcd member`)];
-    return [
-      {
-        text: `etcd still lists a member for ${host.name}, which no longer runs.`,
-        topic: 'quorum',
-        causes,
-        otherwise: 'Remove it with `etcdctl member remove`.',
-      },
-    ];
-  }
+  if (ETCD_PHASE.test(error)) return whyEtcdRefuses(world, host, error);
   if (/FileAvailable-|Port-10250/.test(error)) return whyNotFresh(world, host, process);
   if (/container runtime/.test(error)) return present([whyNoRuntime(world, host)]);
+  // A preflight check looks only at the host.
+  if (error.includes('[ERROR ')) return [];
   return [...dials]
     .filter((one) => one.endsWith(':6443'))
     .flatMap((one) => whyDialFails(world, host, one));
+}
+
+function whyEtcdRefuses(world: World, host: ObservedHost, error: string): Finding[] {
+  if (TOO_MANY_LEARNERS.test(error)) return whyLearnersWait(world);
+  const leftOver = whyMemberLeftOver(world, host);
+  if (leftOver) return [leftOver];
+  if (!/not (healthy|available|started)|unhealthy|in sync|deadline|timeout/.test(error)) return [];
+  const listed = present(listMembers(world).map((member) => member.host));
+  return (listed.length > 0 ? listed : world.hostsOf('etcd')).flatMap((member) =>
+    firstOf(
+      () => [whyMemberLeftOver(world, member) ?? whyEtcdFails(world, member)],
+      () => whyBlocked(world, host, member, CLIENT_PORT),
+    ),
+  );
+}
+
+/** For a host that has none of the components that its role calls for. */
+export function whyNotSetUp(world: World, host: ObservedHost): Finding | undefined {
+  const { machine, name, planned, role } = host;
+  const isAbsent = planned.every((part) => world.component(host, part)?.status === 'absent');
+  if (planned.length === 0 || !(host.isEmpty || isAbsent)) return undefined;
+  const reset = blameReset(world, host);
+  if (role === 'balancer' || role === 'etcd') {
+    const text = `${name} is on, but ${formatList(planned)} ${planned[1] ? 'aren’t' : 'isn’t'} set up there.`;
+    const otherwise = 'Nothing has done that yet.';
+    return { text, place: name, causes: [reset], isExpected: !reset, otherwise };
+  }
+  const hasCluster = world.hostsOf('kube-apiserver').length > 0;
+  const command = hasCluster || role === 'worker' ? '`kubeadm join`' : '`kubeadm init`';
+  const remedy = `It stays that way until you run ${command} there.`;
+  const unset = findCommand(world, 'kubeadm', / (init|join)\b/, host) ? 'finished setting' : 'set';
+  const reason = reset ? 'it was reset and hasn’t joined again' : `kubeadm hasn’t ${unset} it up`;
+  const text = `${name} isn’t part of a cluster, because ${reason}.`;
+  const isRetrying = machine.systemd.find('kubelet.service')?.state === 'activating';
+  return {
+    text,
+    mechanism: text,
+    remarks: isRetrying ? ['Without a configuration, its kubelet exits whenever it starts.'] : [],
+    place: name,
+    evidence: [`ssh ${name} ls ${KUBELET_CONF}`, 'No such file'],
+    causes: [reset],
+    isExpected: !reset,
+    next: reset && `Restarting its kubelet won’t help. ${remedy}`,
+    otherwise: remedy,
+  };
+}
+
+export function blameReset(world: World, host: ObservedHost): Cause | undefined {
+  const reset = findCommand(world, 'kubeadm', / reset\b/, host);
+  return causeOf(reset, `ran \`kubeadm reset\` on ${host.name}`);
 }
 
 function whyTokenUnknown(world: World, id: string): Finding {

@@ -14,6 +14,7 @@ import { whyExpired } from './certificates.ts';
 import { whyWorkloadFails } from './controllers.ts';
 import { whyNamespaceStays } from './finalizers.ts';
 import { FALLBACK_SERVER, KubeconfigFile } from './kubeconfigs.ts';
+import { whyNoMetrics } from './metrics.ts';
 import { whyCongested } from './overload.ts';
 import { whyPodFails } from './pods.ts';
 import { whyRefused } from './refusals.ts';
@@ -52,6 +53,11 @@ export function whyKubectlFails(world: World, host: ObservedHost, run: ClientRun
       () => [whyNotAuthenticated(world, file, run)],
     );
   }
+  const needsMetrics =
+    error.includes('Metrics API not available') ||
+    (code === 404 && run.path?.startsWith('/apis/metrics.k8s.io'));
+  const metrics = needsMetrics ? whyNoMetrics(world) : [];
+  if (metrics.length > 0) return metrics;
   if (code === 404) return present([whyNotFound(world, file, run, namespace)]);
   if (code === 429) return present([whyCongested(world)]);
   const extensions = (): Findings =>

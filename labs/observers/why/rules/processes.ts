@@ -3,7 +3,7 @@ import { manifestPath } from '../../../topology/static-pods.ts';
 import { CLIENT_PORT } from '../../health/etcd.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import type { ComponentName } from '../../state/state-shape.ts';
-import { clickOf, findCommand, firstOfLastRun, listActions, listFaults } from '../blame/actions.ts';
+import { clickOf, firstOfLastRun, listActions, listFaults } from '../blame/actions.ts';
 import {
   blameFile,
   blameMissing,
@@ -15,6 +15,7 @@ import {
 import { causeOf, type Finding } from '../finding.ts';
 import { GOOD_RUN_US } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
+import { blameReset } from './joins.ts';
 import { awaiting, isRecovering, RECOVERY_US } from './recovery.ts';
 import { whyProbesFail } from './component-probes.ts';
 import { whyNoProxyPod } from './controllers.ts';
@@ -126,10 +127,9 @@ function whyFrozen(world: World, host: ObservedHost, name: string): Finding {
 }
 
 function whyAbsent(world: World, host: ObservedHost, name: string): Finding {
-  const reset = findCommand(world, 'kubeadm', / reset\b/, host);
   return {
     text: `${titleOf(host, name)} isn’t set up.`,
-    causes: [causeOf(reset, `ran \`kubeadm reset\` on ${host.name}`)],
+    causes: [blameReset(world, host)],
     otherwise: `Nothing has set it up on ${host.name} yet.`,
   };
 }
@@ -209,9 +209,10 @@ function whyPodDown(world: World, host: ObservedHost, name: ComponentName): Find
   if (unread) return unread;
   if (name !== 'kube-proxy' && !host.machine.files.isFile(path)) {
     const cause = blameMissing(world, host, path);
+    const isDraining = world.component(host, name)?.problem === 'shutting down';
     const reason = clickOf(cause?.origin) ? '' : ', because its static pod manifest is gone';
     return {
-      text: `${title} is stopped${reason}.`,
+      text: `${title} is ${isDraining ? 'shutting down' : 'stopped'}${reason}.`,
       topic: 'manifests',
       evidence: [`ssh ${host.name} ls ${path}`, 'No such file'],
       causes: [cause],

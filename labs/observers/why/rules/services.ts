@@ -40,6 +40,7 @@ import {
   whyNodesMissOut,
   whyPodsUnreachable,
 } from './service-rules.ts';
+import { whyConfigIgnored } from './unsimulated.ts';
 
 export function selectPods(
   world: World,
@@ -224,14 +225,14 @@ export function targetPortOf(service: Service, pod: Pod, port?: number): number 
   return resolvePort(pod, targetOf(service, port));
 }
 
-function resolvePort(pod: Pod, targetPort: number | string | undefined): number | undefined {
+export function resolvePort(pod: Pod, targetPort: number | string | undefined): number | undefined {
   if (typeof targetPort !== 'string') return targetPort;
   return pod.spec.containers
     .flatMap(({ ports = [] }) => ports)
     .find(({ name }) => name === targetPort)?.containerPort;
 }
 
-const sandboxOf = (world: World, { metadata, spec }: Pod) =>
+export const sandboxOf = (world: World, { metadata, spec }: Pod) =>
   world.host(spec.nodeName)?.runningPods.find(({ podUid }) => podUid === metadata.uid);
 
 function isClosed(world: World, service: Service, pod: Pod, servicePort?: number): boolean {
@@ -308,15 +309,16 @@ function whyPortClosed(
         sourceOf(world, one).metadata.uid !== sourceOf(world, pod).metadata.uid,
     );
   const { selector = {} } = service.spec;
-  const label = `the label \`${stateOf(world, service).selector}\``;
+  const labels = `\`${stateOf(world, service).selector}\``;
+  const ignored = typeof port === 'number' ? whyConfigIgnored(world, pod, port) : undefined;
   const candidates = isStranger
     ? [
         blameField(world, service, {
-          name: label.replace('label', 'selector'),
+          name: `the selector ${labels}`,
           read: ({ spec }) => spec.selector,
         }),
         blamePodField(world, pod, {
-          name: label,
+          name: `the label ${labels}`,
           read: ({ metadata }) => Object.keys(selector).map((key) => metadata?.labels?.[key] ?? ''),
         }),
       ]
@@ -340,6 +342,7 @@ function whyPortClosed(
     otherPlaces: all.slice(1).map((name) => `Pod/${name}`),
     topic: 'services',
     evidence: [`kubectl describe ${argumentsOf(service)}`, 'TargetPort'],
-    causes: [latestOf(candidates)],
+    because: [ignored],
+    causes: ignored ? [] : [latestOf(candidates)],
   };
 }

@@ -122,12 +122,13 @@ function whyBackendFails(
   };
 }
 
-export function whyApisUnavailable(world: World): Finding[] {
+/** @param only The name of the one APIService that matters. */
+export function whyApisUnavailable(world: World, only?: string): Finding[] {
   const views = world.state.apiServers?.flatMap(({ apiServices = [] }) => apiServices) ?? [];
   const names = new Set(
     views.filter(({ state }) => state === 'unavailable').map(({ name }) => name),
   );
-  return [...names].map((name) => {
+  return [...names].filter((name) => name === (only ?? name)).map((name) => {
     const apiService = world.object<ApiService>(keyOf('APIService', undefined, name));
     return {
       text: `The aggregated API ${name} is unavailable.`,

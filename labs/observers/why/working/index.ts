@@ -14,8 +14,10 @@ import type { App } from '../../health/choose-app.ts';
 import { checkEtcdLab } from '../../health/etcd.ts';
 import type { Health } from '../../health/health-shape.ts';
 import type { StateReader } from '../../state/index.ts';
-import { present } from '../finding.ts';
+import { describeObject } from '../blame/objects.ts';
+import { capitalize, present } from '../finding.ts';
 import { describeHold } from '../rules/holds.ts';
+import { findAutoscaler, whyNotScaling } from '../rules/metrics.ts';
 import { inquire, type Inquiry } from '../subjects.ts';
 import type { WhyQuery } from '../why-shape.ts';
 import type { World } from '../world.ts';
@@ -23,7 +25,7 @@ import { whyApiWorks } from './api.ts';
 import { checkApp, findApp, whyAppWorks } from './app.ts';
 import { askAboutCluster } from './cluster.ts';
 import { whyEtcdWorks } from './etcd.ts';
-import { isEtcdLab, isFailing } from './inquiries.ts';
+import { failure, isEtcdLab, isFailing } from './inquiries.ts';
 import { findApiOutage, findEtcdOutage, whyAppFails } from './outages.ts';
 import { findBadRestore, findStaleWatches } from './restores.ts';
 
@@ -44,6 +46,8 @@ export function inquireWithHealth(
   if (typeof inquiry === 'string' || present(inquiry.findings).length > 0) return inquiry;
   const app = inquiry.object && findApp(world, inquiry.object);
   if (inquiry.object) {
+    const stalled = !isFailing(checkHealth().api) && askAboutScaling(world, inquiry);
+    if (stalled) return stalled;
     const answer = (app && askAboutApp(world, app, checkHealth())) ?? inquiry;
     const note = present([answer.note, describeHold(inquiry.object)]).join(' ');
     return note ? { ...answer, note } : answer;
@@ -56,6 +60,15 @@ export function inquireWithHealth(
 function askAboutApi(world: World, health: Health): Inquiry {
   const restore = isFailing(health.api) ? undefined : findBadRestore(world);
   return restore ?? findApiOutage(world, health) ?? findStaleWatches(world) ?? whyApiWorks(world);
+}
+
+/** It's no fault of the workload, so `why cluster` doesn't count it. */
+function askAboutScaling(world: World, inquiry: Inquiry): Inquiry | undefined {
+  const autoscaler = findAutoscaler(world, inquiry.object!);
+  const finding = autoscaler && whyNotScaling(world, autoscaler);
+  const question = `Why doesn’t ${describeObject(inquiry.object!)} autoscale?`;
+  const symptom = `${capitalize(describeObject(inquiry.object!))} doesn’t autoscale`;
+  return finding && { ...failure(question, [finding]), symptom };
 }
 
 /** A Service isn't healthy while its requests fail, even if the rules find nothing. */
