@@ -15,6 +15,7 @@ import { whyNoApi } from './rules/api-clients.ts';
 import { currentNamespace } from './rules/kubeconfigs.ts';
 import { whyAdminForbidden } from './rules/rbac.ts';
 import { withPendingRepairs } from './rules/repairs.ts';
+import { formatStatement, capitalize } from './statement.ts';
 import type { Inquiry } from './subjects.ts';
 import { summarize } from './summary.ts';
 import type { WhyAnswer, WhyCause, WhyLink, WhyQuery } from './why-shape.ts';
@@ -24,22 +25,29 @@ const LINKS_MAX = 24;
 const COMMAND_MAX_CHARS = 200;
 const NO_RULE = 'Its log may say more.';
 const CHANGED_SINCE = 'The cluster has changed since then. Run it again, and then ask.';
-export const NO_CAUSE = ' The lab can’t trace this to a change.';
+const NO_CAUSE = ' The lab can’t trace this to a change.';
 const ACTORS = { reader: 'you', setup: 'the lab’s setup', check: 'the lab’s check' };
 
-export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): WhyAnswer {
-  const { findings, healthy, question, untilUs = Infinity, wouldStop } = inquiry;
+interface Chain {
+  readonly links: readonly WhyLink[];
+  /** The finding of each link. */
+  readonly told: readonly Finding[];
+  readonly deadEnds: readonly Finding[];
+  readonly causes: ReadonlySet<string>;
+  readonly next: ReadonlySet<string>;
+}
+
+function flatten(world: World, { findings, untilUs = Infinity, wouldStop }: Inquiry): Chain {
   const links: WhyLink[] = [];
-  const mechanisms: (string | undefined)[] = [];
+  const told: Finding[] = [];
   const [seen, next, causes] = [new Map<string, number>(), new Set<string>(), new Set<string>()];
-  const hosts = [...world.cluster.machines.keys()];
   const deadEnds: Finding[] = [];
   const visitAll = (siblings: readonly Finding[], parent?: number): void => {
     const sorted = sortByDepth(siblings);
     while (links.length < LINKS_MAX) {
       const unseen = sorted.filter((one) => !seen.has(identityOf(one)));
       if (unseen.length === 0) return;
-      const { members, merged } = mergeParallel(unseen, hosts);
+      const { members, merged } = mergeParallel(unseen);
       for (const one of members) seen.set(identityOf(one), links.length);
       for (const one of members) if (one.next) next.add(one.next);
       const places = members.flatMap(({ otherPlaces = [], place }) => [place, ...otherPlaces]);
@@ -61,44 +69,53 @@ export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): 
     const isCovered = shared.length > 0 && !shared.includes(undefined);
     const numbers = [...new Set(shared)].map((at) => `${at! + 1}`);
     // One pending repair can be behind several links.
-    const { mechanism } = finding;
-    const isTold = mechanism && mechanisms.includes(mechanism);
-    const text =
-      (isTold ? finding.text.replace(` ${mechanism}`, '') : finding.text) +
-      (isCovered ? ` That’s because of ${formatList(numbers)} above.` : '');
-    const link = linkOf(world, { ...finding, text }, parent, fresh, deadEnd);
+    const isTold = told.some(({ mechanism }) => mechanism === finding.mechanism);
+    const remarks = [
+      ...(finding.remarks ?? []).filter((remark) => !isTold || remark !== finding.mechanism),
+      isCovered ? `That’s because of ${formatList(numbers)} above.` : undefined,
+    ];
+    const isSeparate = finding.isSeparate ?? links[parent ?? -1]?.isSeparate ?? false;
+    const link = linkOf(world, { ...finding, remarks, isSeparate }, parent, fresh, deadEnd);
     links.push(otherPlaces.length > 0 ? { ...link, otherPlaces } : link);
-    mechanisms.push(mechanism);
+    told.push(finding);
     visitAll(because, links.length - 1);
   };
   visitAll(present(findings).map((one) => (wouldStop ? one : withPendingRepairs(world, one))));
+  return { links, told, deadEnds, causes, next };
+}
+
+export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): WhyAnswer {
+  const { healthy, question, wouldStop } = inquiry;
+  const { causes, deadEnds, links, next, told } = flatten(world, inquiry);
   if (links.length === 0) {
-    const neutral = question.replace(/^What’s wrong/, 'Is anything wrong');
+    const neutral = inquiry.healthyQuestion ?? question;
     const summary = present([healthy, inquiry.note]).join(' ');
     return { query, question: neutral, summary, outcome: 'healthy', links, next: [] };
   }
   const isPartial = causes.size === 0 || links.some(({ deadEnd }) => deadEnd);
   // A sampled outage names whatever is down, but what matters now is what it's waiting for.
-  const wait = mechanisms[links.findIndex(({ recovery }) => recovery)];
+  const wait = told[links.findIndex(({ recovery }) => recovery)]?.mechanism;
   const isWaiting = wait && causes.size === 0 && inquiry.symptom;
   const isNormal = deadEnds.length > 0 && deadEnds.every((one) => one.isExpected || one.recovery);
-  const summary =
-    (isWaiting ? undefined : inquiry.summary) ??
-    summarize(links, mechanisms, inquiry.symptom) + (causes.size > 0 || isNormal ? '' : NO_CAUSE);
+  const given = isWaiting ? undefined : inquiry.summary;
+  const lead = given ?? summarize(links, told, inquiry.symptom);
+  const isUntraced = given === undefined && causes.size === 0 && !isNormal;
+  const withNote = (text: string): string => present([text, inquiry.note]).join(' ');
   return {
     query,
     question,
-    summary: present([summary, inquiry.note]).join(' '),
+    summary: withNote(isUntraced ? lead + NO_CAUSE : lead),
+    ...(isUntraced && { tracedSummary: withNote(lead) }),
     outcome: wouldStop ? 'working' : isPartial ? 'partial' : 'explained',
     links,
     next: [...next],
-    ...(wouldStop && { wouldStop }),
+    ...(wouldStop && { wouldStop: { hosts: wouldStop.hosts, text: wouldStop.format() } }),
   };
 }
 
 /** A sentence about “it” is the same fact only in the same place. */
-const identityOf = ({ place, text }: Finding): string =>
-  `${text} ${text.startsWith('It') ? place : ''}`;
+const identityOf = (finding: Finding): string =>
+  `${formatStatement(finding)} ${finding.refersBack ? finding.place : ''}`;
 
 const isBefore = ({ origin }: Cause, untilUs: number): boolean => (origin?.atUs ?? 0) <= untilUs;
 
@@ -118,10 +135,11 @@ function linkOf(
   causes: readonly Cause[],
   deadEnd: string | false,
 ): WhyLink {
-  const { evidence, place, recovery, text, topic } = finding;
+  const { evidence, isSeparate, place, recovery, topic } = finding;
   const [title, url] = topic ? lessons[topic] : [];
   return {
-    text,
+    text: formatStatement(finding),
+    ...(isSeparate && { isSeparate }),
     ...(parent !== undefined && { parent }),
     ...(place && { place }),
     ...(evidence &&
@@ -175,7 +193,7 @@ function nameActor({ by, kubeadm }: Origin): string {
 
 function describeCause(world: World, cause: Cause): WhyCause {
   const clause = clauseOf(world, cause);
-  if (!cause.origin) return { text: `${clause[0]!.toUpperCase()}${clause.slice(1)}.`, atUs: 0 };
+  if (!cause.origin) return { text: `${capitalize(clause)}.`, atUs: 0 };
   const { argv = [], atUs, host, input } = cause.origin;
   // An incident's timeline counts from the page, and not from the lab's start.
   const isBeforePage = world.isIncident && cause.origin.by === 'setup';

@@ -2,13 +2,19 @@
 import { SECOND } from '../../cluster/kernel/index.ts';
 import type { Topic } from './lessons.ts';
 import type { Origin } from './recording/change-log.ts';
+import type { Statement } from './statement.ts';
 import type { WhyLink } from './why-shape.ts';
 
 /** One unhealthy fact about this run, and what explains it. */
-export interface Finding {
-  readonly text: string;
+export interface Finding extends Statement {
   /** A sentence that stands alone, for the summary. Set it if `text` would make a poor one. */
   readonly mechanism?: string | undefined;
+  /** Continues `mechanism` after a colon. */
+  readonly mechanismDetail?: string | undefined;
+  /** Set for a server that has a process now and then, but never listens. */
+  readonly startup?: 'restarting' | 'unfinished' | undefined;
+  /** Set if it has nothing to do with what was asked about. */
+  readonly isSeparate?: boolean;
   readonly place?: string | undefined;
   readonly otherPlaces?: readonly string[] | undefined;
   /** Set if only some of a server's requests fail this way. */
@@ -78,8 +84,9 @@ function endsOf({ because = [], causes = [], topic }: Finding): string[] {
   return ends.length > 0 ? ends : [topic ?? ''];
 }
 
-export function formatList(items: readonly string[]): string {
-  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+export function formatList(items: readonly string[], conjunction = 'and'): string {
+  if (items.length < 2) return items.join('');
+  return `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
 }
 
 export const formatCount = (count: number, noun: string): string =>

@@ -1,21 +1,22 @@
 /* Turns what the reader asked about into a question, and the first rule to try. */
-import type { HorizontalPodAutoscaler, KubeObject, Node, PersistentVolumeClaim, Service } from '../../cluster/api/index.ts';
+import type {
+  KubeObject,
+  Node,
+} from '../../cluster/api/index.ts';
 import type { ObservedHost } from '../state/hosts.ts';
 import type { ComponentName } from '../state/state-shape.ts';
-import { describeObject, keyOf } from './blame/objects.ts';
+import { keyOf } from './blame/objects.ts';
 import { distinct, firstOf, present, type Finding, type Findings } from './finding.ts';
+import { askAboutObject } from './object-subjects.ts';
 import { askAboutGone, withDeletedNode } from './past/deletions.ts';
 import { whyNoApi } from './rules/api-clients.ts';
 import { whyApiServerFails, whySomeCallsHang } from './rules/api-servers.ts';
 import { whyExpired } from './rules/certificates.ts';
 import { findFailedCommand, nameCommand, whyCommandFails } from './rules/commands.ts';
 import { whyProbesFail } from './rules/component-probes.ts';
-import { whyWorkloadFails } from './rules/controllers.ts';
 import { whyFull } from './rules/disks.ts';
 import { whyNotSetUp } from './rules/joins.ts';
-import { whyNotScaling } from './rules/metrics.ts';
 import { whyDrainBlocked } from './rules/refusals.ts';
-import { whyHeld, whyNamespaceStays } from './rules/finalizers.ts';
 import { currentNamespace } from './rules/kubeconfigs.ts';
 import { whyRequestsHang } from './rules/kubectl.ts';
 import { whyCannotLead, whyNoLeader } from './rules/leases.ts';
@@ -28,26 +29,26 @@ import {
   whyNodeUnnoticed,
   whyUnderPressure,
 } from './rules/nodes.ts';
-import { observeApi, observeBlamed, observeComponent, observeObject } from './rules/observed.ts';
+import { observeApi, observeBlamed, observeComponent } from './rules/observed.ts';
 import { whyCongested } from './rules/overload.ts';
-import { whyOrphaned, whyPodFails } from './rules/pods.ts';
+import { whyOrphaned } from './rules/pods.ts';
 import { whyOff } from './rules/power.ts';
 import { nameOf, titleOf, whyNotRunning } from './rules/processes.ts';
 import { whyEtcdFails } from './rules/quorum.ts';
 import { whyAdminForbidden, whyDenied } from './rules/rbac.ts';
 import { whyRejected } from './rules/rejections.ts';
-import { whyKubeletBreaksDns, whyWrongResolver } from './rules/resolvers.ts';
+import { whyKubeletBreaksDns } from './rules/resolvers.ts';
 import { whyEmpty, whyOverwritten } from './rules/restores.ts';
 import { whyNoPodNetwork, whyNoRuntime } from './rules/runtime.ts';
 import { whyProxyIdle } from './rules/service-rules.ts';
-import { whyServiceFails } from './rules/services.ts';
 import { WATCHERS, whyCacheStale, whyDeaf } from './rules/stale-watches.ts';
-import { whyClaimUnbound } from './rules/volumes.ts';
-import type { WhyAnswer, WhyQuery } from './why-shape.ts';
+import type { WhyQuery } from './why-shape.ts';
 import type { World } from './world.ts';
 
 export interface Inquiry {
   readonly question: string;
+  /** Replaces a question that assumes a fault, if there are no findings. */
+  readonly healthyQuestion?: string;
   readonly findings: Findings;
   /** The API object that the question is about. */
   readonly object?: KubeObject;
@@ -60,11 +61,19 @@ export interface Inquiry {
   /** A sentence to follow the summary. */
   readonly note?: string;
   /** Set if the findings say what keeps the subject working. They then need no cause. */
-  readonly wouldStop?: WhyAnswer['wouldStop'];
+  readonly wouldStop?: WouldStop;
+  /** What it is that works, such as “the API”. */
+  readonly survivor?: string;
   /** The etcd key of the subject, if that no longer exists. */
   readonly goneKey?: string;
   /** Changes after this time can't be causes. */
   readonly untilUs?: number | undefined;
+}
+
+export interface WouldStop {
+  readonly hosts: readonly string[];
+  /** @param subject Names what would stop, if the question doesn't. */
+  readonly format: (subject?: string) => string;
 }
 
 /** With kubectl's short name for each. */
@@ -144,6 +153,13 @@ export function inquire(
         `There’s no ${kind} named ${name}${isScoped ? ` in the namespace ${namespace}` : ''}.`);
 }
 
+export function askWhatsWrong(title: string): Pick<Inquiry, 'question' | 'healthyQuestion'> {
+  return {
+    question: `What’s wrong with ${title}?`,
+    healthyQuestion: `Is anything wrong with ${title}?`,
+  };
+}
+
 function askAboutCommand(world: World): Inquiry | string {
   // It's named, because the reader may have in mind a failure before it, and not their repair.
   const last = [...world.changes.clients.values()].at(-1);
@@ -190,7 +206,7 @@ function askAboutHost(world: World, host: ObservedHost): Inquiry {
   const own = (): Findings => (unset ? [unset] : whyPartsFail(world, host));
   const findings = off ? [off] : [whyFull(world, host), ...own()];
   return {
-    question: `What’s wrong with ${host.name}?`,
+    ...askWhatsWrong(host.name),
     findings,
     healthy: `${host.name} is on, and its components work.`,
   };
@@ -210,7 +226,7 @@ function whyPartsFail(world: World, host: ObservedHost): Findings {
   );
 }
 
-function askAboutNode(world: World, node: Node, host: ObservedHost | undefined): Inquiry {
+export function askAboutNode(world: World, node: Node, host: ObservedHost | undefined): Inquiry {
   const { name } = node.metadata;
   const notReady = whyNodeNotReady(world, node);
   if (notReady) return { question: `Why is ${name} NotReady?`, findings: [notReady], healthy: '' };
@@ -228,7 +244,7 @@ function askAboutNode(world: World, node: Node, host: ObservedHost | undefined):
   const because = host && present(findings).length === 0 ? whyPartsFail(world, host) : [];
   const text = `${name} is Ready, but that only means that its kubelet has reported no problem.`;
   return {
-    question: `What’s wrong with ${name}?`,
+    ...askWhatsWrong(name!),
     findings: because.length > 0 ? [{ text, place: name, because }] : findings,
     healthy: `${name} is Ready.`,
   };
@@ -240,7 +256,7 @@ function askAboutComponent(world: World, host: ObservedHost, word: string): Inqu
   if (!name) return `${host.name} has no ${word}. It has ${names.join(', ')}.`;
   const findings = checkComponent(world, host, name);
   return {
-    question: `What’s wrong with ${nameOf(host, name)}?`,
+    ...askWhatsWrong(nameOf(host, name)),
     findings,
     healthy: `${titleOf(host, name)} is working.`,
   };
@@ -305,64 +321,4 @@ function whyComponentFails(world: World, host: ObservedHost, name: ComponentName
     case 'keepalived':
       return [whyNotRunning(world, host, name) ?? whySplitBrain(world)];
   }
-}
-
-function askAboutObject(world: World, object: KubeObject): Inquiry {
-  const {
-    kind,
-    metadata: { name, uid },
-  } = object;
-  const title = describeObject(object);
-  const inquiry = (findings: Findings, healthy: string): Inquiry => ({
-    question: `What’s wrong with ${title}?`,
-    object,
-    findings: present(findings).length > 0 ? findings : [observeObject(world, object)],
-    healthy: `${title.replace('the', 'The')} ${healthy}.`,
-  });
-  switch (kind) {
-    case 'Node':
-      return askAboutNode(world, object as Node, undefined);
-    case 'Pod': {
-      const pod = world.sources.stored.pods().find(({ metadata }) => metadata.uid === uid)!;
-      const { isReady, status } = world.podState(pod);
-      const found = inquiry(
-        // Such a pod may still serve requests, so this is no fault of its Service.
-        [whyPodFails(world, pod) ?? whyWrongResolver(world, pod)],
-        status === 'Completed' ? 'has completed' : 'is running and ready',
-      );
-      return isReady || status === 'Running' || status === 'Completed'
-        ? found
-        : {
-            ...found,
-            question:
-              `Why is ${name} ` +
-              `${/^(Pending|Terminating|Evicted)$/.test(status) ? '' : 'in '}${status}?`,
-          };
-    }
-    case 'Service':
-      return inquiry(
-        [whyServiceFails(world, object as Service)],
-        (object as Service).spec.selector
-          ? 'leads to pods that are ready'
-          : 'has no selector, and its rules are up to date',
-      );
-    case 'PersistentVolumeClaim':
-      return inquiry([whyClaimUnbound(world, object as PersistentVolumeClaim)], 'is bound');
-    case 'HorizontalPodAutoscaler':
-      return inquiry([whyNotScaling(world, object as HorizontalPodAutoscaler)], 'reports no error');
-    case 'Namespace':
-      return inquiry([whyNamespaceStays(world, object)], 'is Active');
-    default:
-      return inquiry(
-        [whyHeld(world, object) ?? whyWorkloadFails(world, object)],
-        describeWorkload(object),
-      );
-  }
-}
-
-function describeWorkload({ kind, spec, status }: KubeObject): string {
-  if ((status as { completionTime?: string } | undefined)?.completionTime) return 'has completed';
-  if ((spec as { suspend?: boolean }).suspend) return 'is suspended';
-  if (kind === 'CronJob') return 'creates Jobs on its schedule';
-  return kind === 'Job' ? 'is running' : 'has all of its desired pods';
 }

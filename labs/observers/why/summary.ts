@@ -1,15 +1,16 @@
 /* Puts a chain's mechanism into one sentence. Of several causes, it names only the first. */
+import type { Finding } from './finding.ts';
+import { formatClause, lowerFirst, type Statement } from './statement.ts';
 import type { WhyLink } from './why-shape.ts';
 
 /** About four lines of the panel. */
 const SUMMARY_MAX_CHARS = 190;
 export const NOT_ALONE = ' That isn’t the only problem.';
-const REFERS_BACK = /^(?:It|That|They|Even)\b|^Its /;
 
-/** @param mechanisms The `mechanism` of each link's finding. */
+/** @param findings The finding of each link. */
 export function summarize(
   links: readonly WhyLink[],
-  mechanisms: readonly (string | undefined)[],
+  findings: readonly Finding[],
   symptom?: string,
 ): string {
   const pathTo = (at: number | undefined): number[] =>
@@ -19,36 +20,34 @@ export function summarize(
   const ends = [indexesOf((link) => link.causes), indexesOf((link) => link.deadEnd)].find(
     ({ length }) => length > 0,
   ) ?? [links.length - 1];
-  const allKeys = ends.map((end) => pathTo(end).findLast((at) => mechanisms[at]) ?? end);
-  const clauseAt = (at: number): string => firstSentenceOf(mechanisms[at] ?? links[at]!.text);
-  const reason = clauseAt(allKeys[0]!);
-  const keys = allKeys.filter((at) => clauseAt(at) === reason);
+  const hasMechanism = (at: number): boolean => findings[at]!.mechanism !== undefined;
+  const allKeys = ends.map((end) => pathTo(end).findLast(hasMechanism) ?? end);
+  const statementAt = (at: number): Statement => headlineOf(findings[at]!);
+  const key = statementAt(allKeys[0]!);
+  const reason = formatClause(key);
+  const keys = allKeys.filter((at) => formatClause(statementAt(at)) === reason);
   const others = keys.length < allKeys.length ? NOT_ALONE : '';
-  const findSharedEffect = (branches: readonly number[]): string | undefined =>
+  const joint = key.detail ? ', because' : ':';
+  if (symptom && !key.refersBack && !key.saysNotReady) {
+    return `${symptom}${joint} ${lowerFirst(reason)}.${others}`;
+  }
+
+  const findSharedEffect = (branches: readonly number[]): Statement | undefined =>
     pathTo(branches[0])
-      .filter((at) => branches.every((key) => key !== at && pathTo(key).includes(at)))
-      .map((at) => cutAt(clauseAt(at), /: /))
-      .findLast((clause) => !REFERS_BACK.test(clause));
+      .filter((at) => branches.every((end) => end !== at && pathTo(end).includes(at)))
+      .map(statementAt)
+      .findLast(({ refersBack }) => !refersBack);
   // An effect of all the causes is the closer to what was asked about.
   const effect = findSharedEffect(allKeys) ?? findSharedEffect(keys);
-  const joint = cutAt(reason, /: /) === reason ? ':' : ', because';
-  if (symptom && !REFERS_BACK.test(reason) && !reason.includes('NotReady'))
-    return `${symptom}${joint} ${lowerFirst(reason)}.${others}`;
-  const whole = `${effect}${joint} ${lowerFirst(reason)}`;
-  const saysEnough = keys.every((at) => mechanisms[at] ?? clauseAt(at).includes(', so '));
-  const needsEffect =
-    REFERS_BACK.test(reason) || (!saysEnough && whole.length <= SUMMARY_MAX_CHARS);
-  return `${effect && needsEffect ? whole : reason}.${others}`;
+  if (!effect) return `${reason}.${others}`;
+  const whole = `${formatClause({ ...effect, detail: undefined })}${joint} ${lowerFirst(reason)}`;
+  const saysEnough = keys.every((at) => hasMechanism(at) || findings[at]!.effect);
+  const needsEffect = key.refersBack || (!saysEnough && whole.length <= SUMMARY_MAX_CHARS);
+  return `${needsEffect ? whole : reason}.${others}`;
 }
 
-const firstSentenceOf = (text: string): string => cutAt(text, /\.(?: |$)/);
-
-/** A quoted error has punctuation of its own. */
-function cutAt(text: string, pattern: RegExp): string {
-  const at = text.replace(/`[^`]*`/g, (code) => '_'.repeat(code.length)).search(pattern);
-  return at < 0 ? text : text.slice(0, at);
+/** What stands for a finding in a summary. */
+export function headlineOf(finding: Finding): Statement {
+  const { mechanism, mechanismDetail } = finding;
+  return mechanism === undefined ? finding : { text: mechanism, detail: mechanismDetail };
 }
-
-/** Leaves names such as HAProxy and CoreDNS as they are. */
-export const lowerFirst = (text: string): string =>
-  text.replace(/^(?!Kubernetes)[A-Z](?=[a-z]*\b)/, (letter) => letter.toLowerCase());

@@ -20,6 +20,8 @@ export interface WhyAnswer {
   readonly question: string;
   /** The mechanism, in one sentence. */
   readonly summary: string;
+  /** Set if `summary` says that there's no known cause. It takes over if a replay finds one. */
+  readonly tracedSummary?: string;
   /**
    * 'explained': every branch of the chain ends at a cause. 'partial': some stop early, and say so.
    * 'working': the links say what keeps the subject working.
@@ -51,6 +53,8 @@ export interface WhyLink {
   /** A command for the workstation, and text in its output. Absent if none can run at present. */
   readonly evidence?: { readonly command: string; readonly shows: string };
   readonly causes?: readonly WhyCause[];
+  /** Set on each link of a problem that has nothing to do with the one that was asked about. */
+  readonly isSeparate?: boolean;
   /** Set if the chain stops here without a cause. It says what to read next. */
   readonly deadEnd?: string;
   /** The step that teaches the mechanism. Its URL is relative to the site's base. */

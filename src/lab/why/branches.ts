@@ -15,9 +15,22 @@ export function listEnds(links: readonly WhyLink[]): WhyLink[] {
   return links.filter(({ causes }, at) => causes ?? !links.some(({ parent }) => parent === at));
 }
 
-/** In the order that they happened. */
+/**
+ * Those of the problem that was asked about, in the order that they happened, and then those of
+ * any separate problem.
+ */
 export function listCauses(links: readonly WhyLink[]): WhyCause[] {
-  return links.flatMap(({ causes = [] }) => causes).sort((a, b) => a.atUs - b.atUs);
+  const causesOf = (isSeparate: boolean): WhyCause[] =>
+    links
+      .filter((link) => (link.isSeparate ?? false) === isSeparate)
+      .flatMap(({ causes = [] }) => causes)
+      .sort((a, b) => a.atUs - b.atUs);
+  return [...causesOf(false), ...causesOf(true)];
+}
+
+/** Rewinding to an older, separate problem would go back further than the reader asked about. */
+export function canRewindTo(cause: WhyCause, links: readonly WhyLink[]): boolean {
+  return cause.atUs >= listCauses(links)[0]!.atUs;
 }
 
 /** The end of a branch names the fault, and the lesson before it the mechanism, such as quorum. */

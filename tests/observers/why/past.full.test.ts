@@ -145,3 +145,14 @@ test.each(sampled(stories, { ci: 2 }))('%s is traced to its cause', (_, cluster,
   lab.run(`! open playground/${cluster}`);
   tell(lab);
 });
+
+test('the mark of a fault isn’t explained by an older pod with a bad image', () => {
+  const lab = new Story();
+  lab.play('! open playground/stacked-3-2', '$ kubectl run typo --image=ngnix', '! wait 20s');
+  lab.play('! power-off cp-3');
+  const atUs = lab.session.nowUs;
+  lab.play('! wait 5s');
+  const { links } = lab.why({ subject: 'cluster', atUs });
+  const causes = links.flatMap((link) => link.causes ?? []).map(({ text }) => text);
+  expect(causes).toEqual([expect.stringContaining('powered off cp-3')]);
+});

@@ -175,3 +175,8 @@ function describeEdit(found: FileChange): string {
   const verb = added.length > 0 ? `wrote ${quote(line)} in` : `removed ${quote(line)} from`;
   return `${verb} ${file}`;
 }
+
+/** Putting a file back doesn't change what's in it. */
+export function unlessCreated(cause: FileCause | undefined): Cause | undefined {
+  return cause?.edit && cause.edit.before === undefined ? undefined : cause;
+}

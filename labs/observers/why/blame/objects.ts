@@ -40,12 +40,11 @@ export interface ObjectCause extends Cause {
   readonly changedSince?: KubeObject;
 }
 
-/** A field's name that ends with its only value. A label, by contrast, is one of several. */
-const NAMED_VALUE = /^the (holder|image|selector|server|target port) (?!to )/;
-
 export interface Field<T> {
-  /** Such as “its image”, or “the selector `app=shop`”. */
-  readonly name: string;
+  /** Such as “that probe”, or “the selector”. Without one, a creation is blamed as a whole. */
+  readonly name?: string;
+  /** Follows the name of a field that has only one, such as `app=shop`. */
+  readonly shown?: string;
   readonly read: (object: T) => unknown;
   /** Set if the field may have been fine when it was written, so creating it proves nothing. */
   readonly isSuspectOnly?: boolean;
@@ -59,7 +58,7 @@ export interface Field<T> {
 export function blameField<T extends KubeObject>(
   world: World,
   object: T,
-  { did, isSuspectOnly, isUndoSafe = isSuspectOnly, name, read }: Field<T>,
+  { did, isSuspectOnly, isUndoSafe = isSuspectOnly, name, read, shown }: Field<T>,
   value = read(object),
   untilUs = Infinity,
 ): Cause | undefined {
@@ -81,10 +80,11 @@ export function blameField<T extends KubeObject>(
   if (origin?.what.before)
     return {
       origin,
-      did: did?.(subject) ?? `set ${name.replace(NAMED_VALUE, '$&to ')} on ${subject}`,
+      did: did?.(subject) ?? `set ${shown ? `${name} to ${shown}` : name} on ${subject}`,
     };
   if (!origin || (isSuspectOnly && origin.by !== 'reader')) return undefined;
-  return { origin, did: `created ${subject} with ${name}` };
+  const setting = name ? ` with ${shown ? `${name} ${shown}` : name}` : '';
+  return { origin, did: `created ${subject}${setting}` };
 }
 
 export function describeWrite(origin: Change<'object'> | undefined): Cause | undefined {

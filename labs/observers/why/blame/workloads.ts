@@ -91,7 +91,6 @@ function blameData(world: World, pod: Pod): ObjectCause[] {
 function blameSettings(world: World, pod: Pod, isSuspectOnly: boolean): Cause[] {
   const causes = Object.entries(SETTINGS).map(([name, read]) =>
     blamePodField(world, pod, {
-      name: 'that configuration',
       isSuspectOnly,
       isUndoSafe: true,
       did: (subject) => `changed the ${name} of ${subject}`,
@@ -99,10 +98,7 @@ function blameSettings(world: World, pod: Pod, isSuspectOnly: boolean): Cause[] 
         JSON.stringify([...(spec.initContainers ?? []), ...spec.containers].map(read)),
     }),
   );
-  return present(causes).map((one) => ({
-    ...one,
-    did: one.did.replace(' with that configuration', ''),
-  }));
+  return present(causes);
 }
 
 /** The last change to what a pod runs, or to the configuration that it reads. */

@@ -1,6 +1,5 @@
 /* Traces a symptom that has outlasted its fault, by asking again just before the repair. */
 import { MILLISECOND, type HostTask } from '../../../cluster/kernel/index.ts';
-import { NO_CAUSE } from '../answer.ts';
 import { formatTime } from '../finding.ts';
 import { explain } from '../index.ts';
 import type { ChangeLog } from '../recording/change-log.ts';
@@ -33,7 +32,7 @@ export function* withRepairedFault(lab: Timeline, answer: WhyAnswer): HostTask<W
   return {
     ...answer,
     links,
-    summary: answer.summary.replace(NO_CAUSE, ''),
+    summary: answer.tracedSummary ?? answer.summary,
     outcome: links.some(({ deadEnd }) => deadEnd) ? 'partial' : 'explained',
   };
 }

@@ -7,7 +7,9 @@ import { causeOf, formatTime, latestOf, type Finding } from '../finding.ts';
 import type { Change } from '../recording/change-log.ts';
 import { whyNotSetUp } from '../rules/joins.ts';
 import { whyAllEmpty } from '../rules/restores.ts';
+import { formatSentence, formatStatement, capitalize } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
+import { headlineOf } from '../summary.ts';
 import type { World } from '../world.ts';
 import { whyMirrorRemoved, whyPreempted, whyTaintEvicted } from './evictions.ts';
 import { whySurplus } from './surplus-pods.ts';
@@ -43,7 +45,13 @@ export function askAboutGone(world: World, key: string): Inquiry | undefined {
   const finding = whyGone(world, key);
   const question = `Why is ${key.split('/').at(-1)} gone?`;
   return (
-    finding && { question, findings: [finding], healthy: '', summary: finding.text, goneKey: key }
+    finding && {
+      question,
+      findings: [finding],
+      healthy: '',
+      summary: formatStatement(finding),
+      goneKey: key,
+    }
   );
 }
 
@@ -84,7 +92,7 @@ export function whyDeleted(world: World, key: string, deletion: Deletion): Findi
     if (!finding) return whyControllerDeleted(world, deletion);
     if (world.kernel.nowUs === atUs) return finding;
     const otherwise = `That was at ${formatTime(atUs)}. Ask about the pod itself for the cause.`;
-    return { text: finding.mechanism ?? finding.text, otherwise };
+    return { text: formatSentence(headlineOf(finding)), otherwise };
   };
   return world.once<Finding | undefined>(`deletion ${number}`, find, undefined);
 }
@@ -120,7 +128,7 @@ function whyUserDeleted(world: World, key: string, deletion: Deletion): Finding 
     };
   }
   return {
-    text: `${title.replace('the', 'The')} was ${verb} through the API${fate}.`,
+    text: `${capitalize(title)} was ${verb} through the API${fate}.`,
     causes: [causeOf(origin ?? deletion, `${verb} ${title}`)],
   };
 }

@@ -1,6 +1,7 @@
-/* Why something in the history happened. The subjects are those of `history/events/`. */
+/* Why something in the history happened. */
 import type { BalancerView } from '../../../cluster/balancer/index.ts';
 import type { HostTask } from '../../../cluster/kernel/index.ts';
+import type { EventFact, NamedWorkload } from '../../account/event-shape.ts';
 import { quorumOf } from '../../account/quorum.ts';
 import type { ClusterEvent } from '../../history/history-shape.ts';
 import type { HistoryLog } from '../../history/index.ts';
@@ -12,6 +13,8 @@ import { explain } from '../index.ts';
 import { whyBackendFails } from '../rules/load-balancers.ts';
 import { findNode, whyNodeNotReady } from '../rules/nodes.ts';
 import { whyEtcdFails, whyMemberFails } from '../rules/quorum.ts';
+import { formatSentence } from '../statement.ts';
+import { headlineOf } from '../summary.ts';
 import type { WhyAnswer, WhyQuery } from '../why-shape.ts';
 import { causesOf } from '../working/inquiries.ts';
 import type { World } from '../world.ts';
@@ -47,50 +50,71 @@ export function* explainEvent(lab: Timeline, atUs: number, subject: string): Hos
   const events = entry?.events.filter((one) => one.subject === subject) ?? [];
   const event = events.findLast(({ label }) => label) ?? events.at(-1);
   if (!history || !event) throw new OutOfReach('The history has no such event at that time.');
-  const [live, query] = [worldOf(lab), queryOf(subject, history.sceneAt(atUs))];
+  const [live, query] = [worldOf(lab), queryOf(event.fact)];
   const rerun = yield* lab.rerun(atUs);
   const [question, finding] = (yield* account({ ...event, atUs, history, live, rerun })) ?? [];
   const world = yield* worldAt(rerun, atUs);
   if (!question)
     return { ...explain(rerun.cluster, rerun.read, query, lab.isIncident), asOfUs: atUs };
-  const first = finding ?? { text: event.text, otherwise: 'The history shows no fault behind it.' };
+  const first: Finding = finding ?? {
+    text: event.text,
+    otherwise: 'The history shows no fault behind it.',
+  };
   // A recovery or an eviction mustn't be summed up as the failure that came before it.
-  const inquiry = { question, findings: [first], healthy: '', summary: first.mechanism };
+  const summary = first.mechanism && formatSentence(headlineOf(first));
+  const inquiry = { question, findings: [first], healthy: '', summary };
   return { ...composeAnswer(world, query, inquiry), asOfUs: atUs };
 }
 
 /** What an event is about. One without a rule of its own gets the state of that at the time. */
-function queryOf(subject: string, scene: Scene): WhyQuery {
-  const [component, host] = subject.split(' on ');
-  if (host) return { subject: `${host}/${component}` };
-  const [holder] = subject === 'virtual-ip' ? holdersOf(scene, 'keepalived') : [];
-  if (holder) return { subject: `${holder}/keepalived` };
-  const [kind, scope = '', name] = subject.replace(/^(ready|outcome)\//, '').split('/');
-  if (scene.machines.some((one) => one.name === scope)) return { subject: scope };
-  return name ? { subject: `${kind}/${name}`, namespace: scope } : { subject: 'cluster' };
+export function queryOf(fact: EventFact): WhyQuery {
+  switch (fact.kind) {
+    case 'component':
+    case 'manifest':
+      return { subject: `${fact.host}/${fact.name}` };
+    case 'virtual-ip':
+      return { subject: fact.holders[0] ? `${fact.holders[0]}/keepalived` : 'cluster' };
+    case 'power':
+    case 'link':
+      return { subject: fact.hosts[0]! };
+    case 'pod':
+    case 'mirror-pod-deleted':
+    case 'unreported-restart':
+      return { subject: `pod/${fact.name}`, namespace: fact.namespace };
+    case 'service':
+      return { subject: `service/${fact.name}`, namespace: fact.namespace };
+    case 'leader':
+      return { subject: 'cluster' };
+    default:
+      if ('type' in fact)
+        return { subject: `${fact.type}/${fact.name}`, namespace: fact.namespace };
+      return { subject: 'host' in fact ? fact.host : 'cluster' };
+  }
 }
 
 function* account(event: Occurrence): HostTask<Account | undefined> {
-  const { atUs, history, label, rerun, subject } = event;
-  const [kind, name = '', podName] = subject.split('/');
+  const { atUs, fact, history, label, rerun } = event;
   const scene = history.sceneAt(atUs);
-  if (kind === 'leader') {
+  if (fact.kind === 'leader' || fact.kind === 'no-etcd-leader') {
+    const name = fact.kind === 'leader' ? fact.name : 'etcd';
     const question = `Why did the ${name} leader change?`;
     return [question, yield* whyHandedOver(rerun, history, name as Elected, atUs)];
   }
-  if (kind === 'virtual-ip' && holdersOf(scene, 'keepalived').length < 2) {
+  if (fact.kind === 'virtual-ip' && holdersOf(scene, 'keepalived').length < 2) {
     const question = 'Why did the virtual IP move?';
     return [question, yield* whyHandedOver(rerun, history, 'keepalived', atUs)];
   }
-  if (kind === 'pod') {
-    const pod = scene.cluster?.pods.find((one) => one.namespace === name && one.name === podName);
-    if (!pod?.isEvicted && event.pod?.change !== 'deleted') return undefined;
-    const question = `Why was ${podName} ${pod?.isEvicted ? 'evicted' : 'deleted'}?`;
-    return [question, yield* whyPodWent(event, keyOf('Pod', name, podName))];
+  if (fact.kind === 'pod') {
+    const { change, name, namespace } = fact;
+    const pod = scene.cluster?.pods.find((one) => one.namespace === namespace && one.name === name);
+    if (!pod?.isEvicted && change !== 'deleted') return undefined;
+    const question = `Why was ${name} ${pod?.isEvicted ? 'evicted' : 'deleted'}?`;
+    return [question, yield* whyPodWent(event, keyOf('Pod', namespace, name))];
   }
   if (!label) return undefined;
-  if (kind === 'ready') return ['Why were the pods replaced?', yield* whyReplaced(event)];
-  const condition = conditionOf(kind, name);
+  if (fact.kind === 'ready')
+    return ['Why were the pods replaced?', yield* whyReplaced(event, fact)];
+  const condition = conditionOf(fact);
   return condition && (yield* accountFor(event, condition));
 }
 
@@ -100,9 +124,11 @@ function* whyPodWent(event: Occurrence, key: string): HostTask<Finding | undefin
   return whyGone(yield* worldAt(event.rerun, atUs), key);
 }
 
-function* whyReplaced(event: Occurrence): HostTask<Finding | undefined> {
-  const { history, subject } = event;
-  const [, kind, namespace, name] = subject.split('/');
+function* whyReplaced(
+  event: Occurrence,
+  { name, namespace, type: kind }: NamedWorkload,
+): HostTask<Finding | undefined> {
+  const { history } = event;
   const pod = history.entries
     .filter(({ atUs }) => atUs <= event.atUs)
     .flatMap(({ atUs }) => history.sceneAt(atUs).cluster?.pods.filter((one) => one.isEvicted) ?? [])
@@ -116,8 +142,9 @@ function* whyReplaced(event: Occurrence): HostTask<Finding | undefined> {
   };
 }
 
-function conditionOf(kind: string | undefined, name: string): Condition | undefined {
-  switch (kind) {
+function conditionOf(fact: EventFact): Condition | undefined {
+  const name = 'host' in fact ? fact.host : '';
+  switch (fact.kind) {
     case 'node':
       return {
         questions: [`Why did ${name} become NotReady?`, `Why did ${name} become Ready?`],
@@ -159,7 +186,7 @@ function whyQuorumLost(world: World): Findings {
 }
 
 function* accountFor(event: Occurrence, condition: Condition): HostTask<Account> {
-  const { atUs, history, rerun, subject, text } = event;
+  const { atUs, fact, history, rerun, subject, text } = event;
   const { isFailing, questions, why } = condition;
   if (isFailing(history.sceneAt(atUs))) {
     const because = yield* findLastCause(
@@ -169,7 +196,7 @@ function* accountFor(event: Occurrence, condition: Condition): HostTask<Account>
     );
     const told = condition.text ?? text;
     // The rules for a node and for a lone survivor already say what the event does.
-    const isTold = subject.startsWith('node/') || (subject === 'quorum' && because.length === 1);
+    const isTold = fact.kind === 'node' || (fact.kind === 'quorum' && because.length === 1);
     return [questions[0], (isTold && because[0]) || { text: told, because }];
   }
   const start = history.entries.findLast(
@@ -184,6 +211,7 @@ function* accountFor(event: Occurrence, condition: Condition): HostTask<Account>
     questions[1],
     {
       text: recovery,
+      refersBack: true,
       mechanism: text,
       causes,
       because: causes.length > 0 ? [] : asOf(start.atUs, because),

@@ -5,7 +5,7 @@
 import type { Lease } from '../../../cluster/api/index.ts';
 import { SECOND, type HostTask } from '../../../cluster/kernel/index.ts';
 import { manifestPath } from '../../../topology/static-pods.ts';
-import { componentsOf } from '../../history/events/scene-facts.ts';
+import { componentsOf } from '../../account/components.ts';
 import type { HistoryLog } from '../../history/index.ts';
 import type { Scene } from '../../scene-shape.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
@@ -86,7 +86,8 @@ export function* whyHandedOver(
         successor &&
         whyOutranked(world, old, successor, own ? asOf(own.atUs, [earlier])[0] : undefined)
       : whyReassigned(world, name, loss);
-  if (deliberate) return { ...deliberate, place, mechanism: deliberate.text };
+  if (deliberate)
+    return { ...deliberate, place, mechanism: deliberate.text, mechanismDetail: deliberate.detail };
   const handover = describeHandover(name, old, heir, formatTime(loss.atUs));
   const lasting = causesOf([whyUnfit(world, old, name)]).map(({ did }) => did);
   const isOver = causesOf([lost]).some(({ did }) => !lasting.includes(did));
@@ -113,7 +114,7 @@ function describeHandover(
       'A follower calls an election once it has heard no heartbeat for the election timeout, ' +
       '1 to 2 seconds by default. A leader that shuts down cleanly hands over without that wait.';
     const mechanism = `${old.name} stopped leading etcd at ${time}, and ${result}.`;
-    return { text: `${mechanism} ${rule}`, mechanism, topic: 'quorum' };
+    return { text: mechanism, remarks: [rule], mechanism, topic: 'quorum' };
   }
   if (name === 'keepalived') {
     const result = heir ? `${heir} won the VRRP election${again}` : 'no other host has it yet';
@@ -158,7 +159,8 @@ function whyUnfit(world: World, host: ObservedHost, name: Elected): Finding | un
   const script = listFileChanges(world, host, (path) => /^\/etc\/keepalived\/.*\.sh$/.test(path));
   const failure = whyBalancerFails(world, host);
   return {
-    text: `keepalived’s health check on ${host.name} keeps failing, so it yields to its peer.`,
+    text: `keepalived’s health check on ${host.name} keeps failing.`,
+    effect: 'it yields to its peer',
     place: `${host.name}/keepalived`,
     because: [failure],
     causes: failure ? [] : script.slice(-1).map((one) => describeFileChange(one)),
@@ -199,8 +201,11 @@ function whyReassigned(world: World, name: Elected, { atUs, host }: Loss): Findi
   if (!write || atUs - write.atUs > (write.what.after ? RECENT_US : 2 * TRANSFER_US))
     return undefined;
   const did = `${write.what.after ? 'changed the holder of' : 'deleted'} the Lease ${name}`;
-  const text = `The Lease no longer named ${host} as its holder, so any ${name} could acquire it.`;
-  return { text, topic: 'leases', causes: [causeOf(write, did)] };
+  return {
+    text: `The Lease no longer named ${host} as its holder, so any ${name} could acquire it.`,
+    topic: 'leases',
+    causes: [causeOf(write, did)],
+  };
 }
 
 const priorityIn = (text = ''): string | undefined => /^\s*priority\s+(\d+)/m.exec(text)?.[1];
@@ -226,9 +231,8 @@ function whyOutranked(
     because: repairs.length > 0 ? [] : [earlier],
   };
   return {
-    text:
-      `${heir.name} took the virtual IP from ${old.name}, because its VRRP priority is higher: ` +
-      `${high} against ${low}.`,
+    text: `${heir.name} took the virtual IP from ${old.name}, because its VRRP priority is higher.`,
+    detail: `${high} against ${low}`,
     topic: 'virtualIp',
     because: [recovery],
     causes: recovery ? [] : present(edits),

@@ -8,19 +8,28 @@
  * Left out: what happened during a lab's setup, and anything beyond the host's replay limit.
  */
 import { SECOND, type HostTask } from '../../../cluster/kernel/index.ts';
+import type { EventFact } from '../../account/event-shape.ts';
+import { isFailing } from '../../account/verdict.ts';
 import { composeAnswer } from '../answer.ts';
 import { formatTime } from '../finding.ts';
-import { explain, refuse } from '../index.ts';
+import { explain, isFailure, refuse } from '../index.ts';
 import { inquire } from '../subjects.ts';
-import type { WhyAnswer, WhyQuery } from '../why-shape.ts';
-import { isFailing } from '../working/inquiries.ts';
+import type { WhyAnswer, WhyLink, WhyQuery } from '../why-shape.ts';
 import { withRepairedFault } from './aftermath.ts';
 import { askAboutGone, findDeletion, needsReplay } from './deletions.ts';
-import { explainEvent } from './events.ts';
+import { explainEvent, queryOf } from './events.ts';
 import { explainFailure } from './failed-command.ts';
 import { OutOfReach, worldAt, worldOf, type Run, type Timeline } from './timeline.ts';
 
 const MARKS = /^marks?(?:\/(.*))?$/;
+const FAULTS: readonly EventFact['kind'][] = [
+  'power',
+  'component',
+  'manifest',
+  'link',
+  'disk',
+  'port',
+];
 const LAG_MAX_US = 5 * SECOND;
 
 export const needsHistory = ({ atUs, event, subject }: WhyQuery): boolean =>
@@ -52,9 +61,36 @@ function* route(lab: Timeline, query: WhyQuery): HostTask<WhyAnswer> {
   yield* rerun.runTo(atUs);
   const then = { ...lab, cluster: rerun.cluster, read: rerun.read, history: undefined };
   const answer = yield* explainLatest(then, timeless);
-  const since = query.subject === 'cluster' && describeLag(lab, rerun, atUs);
-  return { asOfUs: atUs, ...answer, ...(since && { since }) };
+  if (query.subject !== 'cluster') return { asOfUs: atUs, ...answer };
+  const since = describeLag(lab, rerun, atUs);
+  return {
+    asOfUs: atUs,
+    ...(explainNews(lab, rerun, atUs, answer) ?? answer),
+    ...(since && { since }),
+  };
 }
+
+/** A mark is about the fault at that moment, even if an older one does the cluster more harm. */
+function explainNews(
+  { history }: Timeline,
+  rerun: Run,
+  atUs: number,
+  whole: WhyAnswer,
+): WhyAnswer | undefined {
+  if (!isFailure(whole)) return undefined;
+  const blamed = new Set(causesIn(whole.links.filter(({ isSeparate }) => !isSeparate)));
+  const { events = [] } = history?.entries.find((entry) => entry.atUs === atUs) ?? {};
+  return events
+    .filter(({ fact }) => FAULTS.includes(fact.kind))
+    .map(({ fact }) => ask(rerun, queryOf(fact)))
+    .find((answer) => {
+      const causes = causesIn(answer.links);
+      return isFailure(answer) && causes.length > 0 && !causes.some((text) => blamed.has(text));
+    });
+}
+
+const causesIn = (links: readonly WhyLink[]): string[] =>
+  links.flatMap(({ causes = [] }) => causes.map(({ text }) => text));
 
 /** A replay is exact, but the strips come from samples, which can be a few seconds behind. */
 function describeLag({ history }: Timeline, rerun: Run, atUs: number): string | undefined {

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../topology/cluster.ts';
 import type { HistoryLog } from '../../history/index.ts';
 import type { StateReader } from '../../state/index.ts';
 import { formatTime, present, type Finding, type Findings } from '../finding.ts';
-import { lowerFirst } from '../summary.ts';
+import { lowerFirst } from '../statement.ts';
 import { World } from '../world.ts';
 
 export interface Run {
@@ -39,12 +39,24 @@ export function* worldAt(rerun: Rerun, atUs: number): HostTask<World> {
 
 /** Dates each link of a failure that's over by the time that an answer describes. */
 export function asOf(atUs: number, findings: Findings): Finding[] {
-  return present(findings).map(({ because = [], causes, otherwise, place, text, topic }) => ({
-    text: `As of ${formatTime(atUs)}, ${lowerFirst(text)}`,
-    place,
-    topic,
-    because: asOf(atUs, because),
-    causes,
-    otherwise,
-  }));
+  const date = (text: string): string => `As of ${formatTime(atUs)}, ${lowerFirst(text)}`;
+  return present(findings).map((finding) => {
+    const { because = [], causes, detail, effect, otherwise, perHost, place } = finding;
+    const { reason, remarks = [], text, topic } = finding;
+    return {
+      text: date(text),
+      ...(perHost && {
+        perHost: { ...perHost, format: (hosts, areMany) => date(perHost.format(hosts, areMany)) },
+      }),
+      reason,
+      effect,
+      detail,
+      remarks,
+      place,
+      topic,
+      because: asOf(atUs, because),
+      causes,
+      otherwise,
+    };
+  });
 }

@@ -93,6 +93,7 @@ export function whyWrongAddress(
         ? `It’s configured to use ${authority}, where there’s no such server.`
         : `On ${client.name}, the name \`${name}\` resolves to ${address}, ` +
           'where there’s no such server.',
+    refersBack: address !== '' && name === address,
     place: client.name,
     evidence:
       address && name !== address ? [`ssh ${client.name} cat /etc/hosts`, address] : undefined,

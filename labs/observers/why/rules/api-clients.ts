@@ -15,6 +15,7 @@ import { blameFile, blameMissing, readFileAt } from '../blame/files.ts';
 import { blameField, keyOf } from '../blame/objects.ts';
 import { present, quote, type Finding } from '../finding.ts';
 import { findRecent, readComponentLog } from '../logs.ts';
+import { withRemark } from '../statement.ts';
 import type { World } from '../world.ts';
 import { hostAt, resolve, whyNoAnswer, type Target } from './addresses.ts';
 import { whyApiServerFails } from './api-servers.ts';
@@ -48,7 +49,7 @@ export function whyNoApi(
     const found = whyNoApiAt(world, host, target, name, localPort);
     if (found.length === 0) return present([whyRejected(world, host, name)]);
     const expired = whyExpired(world, host, name);
-    const next = expired && { ...expired, text: `${expired.text} That needs a repair too.` };
+    const next = expired && withRemark(expired, 'That needs a repair too.');
     return present([...found, next]);
   };
   return world.once(`client ${host.name}/${name} ${localPort}`, find, []);
@@ -136,6 +137,7 @@ function targetOf(world: World, host: ObservedHost, name: Client): Target | Find
   if (authority !== '') return { authority, blame };
   return {
     text: `It finds no server in its kubeconfig, \`${path}\`.`,
+    refersBack: true,
     place: host.name,
     causes: [host.machine.files.isFile(path) ? blame() : blameMissing(world, host, path)],
     otherwise: `Read \`${path}\` on ${host.name}.`,
@@ -154,7 +156,7 @@ function proxyTargetOf(world: World, host: ObservedHost): Target {
   const config = world.object(keyOf('ConfigMap', 'kube-system', 'kube-proxy'));
   const read = (object: object): string =>
     serverOf(Object.values((object as { data?: object }).data ?? {}).join('\n'));
-  const field = { name: `the server \`${authority}\``, read };
+  const field = { name: 'the server', shown: `\`${authority}\``, read };
   return { authority, blame: () => config && blameField(world, config, field, authority) };
 }
 
@@ -174,9 +176,10 @@ function whyRejected(world: World, host: ObservedHost, name: Client): Finding | 
   const options = { untilUs: process.startedAtUs };
   const causes = line ? blameConfig(world, host, name, line.text, options) : [];
   if (!line || causes.length === 0) return undefined;
-  const text = `It and the API server don’t accept each other’s credentials: ${quote(line.text)}.`;
   return {
-    text,
+    text: 'It and the API server don’t accept each other’s credentials.',
+    detail: quote(line.text),
+    refersBack: true,
     place: `${host.name}/${name}`,
     topic: 'certificates',
     evidence: line.evidence,

@@ -16,7 +16,7 @@ import { asStarted } from './api-servers.ts';
 import { whyExpired } from './certificates.ts';
 import type { KubeconfigFile } from './kubeconfigs.ts';
 import { whyBlocked } from './network.ts';
-import { titleOf, whyNotRunning } from './processes.ts';
+import { aboutComponent, whyNotRunning } from './processes.ts';
 import { withPendingRepair } from './repairs.ts';
 import { whyNoRuntime } from './runtime.ts';
 
@@ -35,10 +35,12 @@ export function whyNotAuthenticated(world: World, file: KubeconfigFile, run: Cli
   const [, namespace, account] = /^system:serviceaccount:(.+):(.+)/.exec(sub) ?? [];
   const deletion = account && blameDeletion(world, keyOf('ServiceAccount', namespace, account));
   if (deletion) {
-    const text =
-      `Its token belongs to the ServiceAccount ${account}, ` +
-      'and is no longer valid once that has been deleted, even if another takes its name.';
-    return { text, topic: 'authentication', causes: [deletion] };
+    return {
+      text: `Its token belongs to the ServiceAccount ${account}, and is no longer valid once that has been deleted, even if another takes its name.`,
+      refersBack: true,
+      topic: 'authentication',
+      causes: [deletion],
+    };
   }
   const because = world.hostsOf(NAME).flatMap((host): Finding[] => {
     const process = host.process(NAME);
@@ -59,11 +61,18 @@ export function whyNotAuthenticated(world: World, file: KubeconfigFile, run: Cli
         process.startedAtUs,
       ),
     ]);
-    const text =
-      `${titleOf(host, NAME)} has another issuer or signing key than the one that service ` +
-      'account tokens were issued with.';
     return causes.length > 0
-      ? [withPendingRepair(world, { text, place: `${host.name}/${NAME}`, causes })]
+      ? [
+          withPendingRepair(world, {
+            ...aboutComponent(
+              host,
+              NAME,
+              'has another issuer or signing key than the one that service account tokens were issued with',
+            ),
+            place: `${host.name}/${NAME}`,
+            causes,
+          }),
+        ]
       : [];
   });
   // A ServiceAccount's token was valid when it was issued, so saving it was no mistake.

@@ -4,15 +4,16 @@ import { manifestPath } from '../../../topology/static-pods.ts';
 import { flagOf } from '../../state/configured-servers.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameConfig, listSuspects } from '../blame/configuration.ts';
-import { blameFile } from '../blame/files.ts';
+import { blameFile, unlessCreated } from '../blame/files.ts';
 import { formatList, present, quote, type Finding } from '../finding.ts';
 import { findRecent, readComponentLog } from '../logs.ts';
+import { aboutHost } from '../statement.ts';
 import type { World } from '../world.ts';
 import { awaiting, downSince, hasJustStarted, RECOVERY_US } from './recovery.ts';
 import { whyNoAnswer, type Target } from './addresses.ts';
 import { whyExpired } from './certificates.ts';
 import { whyBlocked } from './network.ts';
-import { titleOf, whyNotRunning } from './processes.ts';
+import { aboutComponent, titleOf, whyNotRunning } from './processes.ts';
 import { whyEtcdFails } from './quorum.ts';
 import { withPendingRepair } from './repairs.ts';
 import { isMisdirected } from './restores.ts';
@@ -46,7 +47,7 @@ export function whyNoEtcd(world: World, host: ObservedHost): Finding[] {
     const authority = url.replace(/^\w+:\/\//, '');
     const names = (text = ''): boolean => new RegExp(`--etcd-servers=\\S*${authority}`).test(text);
     const blame = () => blameFile(world, host, path, (text) => text !== undefined && names(text));
-    const target = { authority, blame: () => keepEdit(blame()) };
+    const target = { authority, blame: () => unlessCreated(blame()) };
     if (authority && !authority.includes(':')) return [whyNoPort(host, target)];
     return whyNoAnswer(world, host, target, ['etcd'], (etcd) => [whyEtcdFails(world, etcd.host)]);
   });
@@ -57,25 +58,28 @@ export function whyNoEtcd(world: World, host: ObservedHost): Finding[] {
   const because = isCutOff ? failures.flat() : stuck;
   if (because.length === 0) return present([whyEtcdRejects(world, host)]);
   const isLocal = urls.length === 1 && urls[0]!.includes('127.0.0.1');
-  const detail = isLocal ? ' With stacked etcd, it uses only the member on its own node.' : '';
+  const remarks = isLocal ? ['With stacked etcd, it uses only the member on its own node.'] : [];
   const isSeparate = isMisdirected(because) && !isUnready;
   const problem = isSeparate ? 'serves other data than the rest of the cluster' : 'can’t use etcd';
-  const text = isCutOff
-    ? `${titleOf(host, NAME)} ${problem}.${detail}`
-    : `Some API requests on ${host.name} go to an etcd member that doesn’t answer in time.`;
+  const statement = isCutOff
+    ? { ...aboutComponent(host, NAME, problem), remarks }
+    : aboutHost(
+        host.name,
+        (hosts) =>
+          `Some API requests on ${hosts} go to an etcd member that doesn’t answer in time.`,
+      );
   const readyz = `ssh ${host.name} curl -sk https://localhost:6443/readyz`;
   const isShown = isUnready && isCutOff && world.component(host, NAME)?.status === 'running';
   const evidence = isShown ? ([readyz, '[-]etcd'] as const) : undefined;
   const place = `${host.name}/${NAME}`;
-  return [{ text, place, isIntermittent: !isCutOff, topic: 'storage', evidence, because }];
+  return [{ ...statement, place, isIntermittent: !isCutOff, topic: 'storage', evidence, because }];
 }
 
 /** Unlike an HTTP client, etcd's has no default port, so it fails before any lookup. */
 function whyNoPort(host: ObservedHost, { authority, blame }: Target): Finding {
   return {
-    text:
-      `The etcd address \`${authority}\` has no port, ` +
-      'so every connection attempt fails with `missing port in address`.',
+    text: `The etcd address \`${authority}\` has no port.`,
+    effect: 'every connection attempt fails with `missing port in address`',
     place: `${host.name}/${NAME}`,
     causes: [blame()],
     otherwise: 'Check `--etcd-servers`. etcd normally listens for clients on port 2379.',
@@ -98,9 +102,11 @@ export function whySomeCallsHang(world: World, host: ObservedHost): Finding | un
   if (silent.length === 0) return undefined;
   const names = formatList(silent.map(({ name }) => name));
   return {
-    text:
-      `${titleOf(host, NAME)} still sends some requests to ${names}, ` +
-      'over a connection that hasn’t timed out yet.',
+    ...aboutComponent(
+      host,
+      NAME,
+      `still sends some requests to ${names}, over a connection that hasn’t timed out yet`,
+    ),
     mechanism: `An API server still sends some requests to ${names}, and gets no answer.`,
     place: `${host.name}/${NAME}`,
     topic: 'storage',
@@ -120,11 +126,6 @@ export function whyCallBroke(world: World, message: string): Finding | undefined
   const text = `${titleOf(host, NAME)} sent the request to ${member.name}, and got no answer.`;
   const place = `${host.name}/${NAME}`;
   return because.length > 0 ? { text, place, topic: 'storage', because } : undefined;
-}
-
-/** Putting a manifest back doesn't change the address in it. */
-function keepEdit<T extends { did: string }>(cause: T | undefined): T | undefined {
-  return cause?.did.startsWith('created') ? undefined : cause;
 }
 
 function isConnected(world: World, place = ''): boolean {
@@ -148,7 +149,8 @@ function whyEtcdRejects(world: World, host: ObservedHost): Finding | undefined {
   if (!line) return undefined;
   const expired = whyExpired(world, host, NAME);
   return withPendingRepair(world, {
-    text: `${titleOf(host, NAME)} fails its TLS handshake with etcd: ${quote(line.text)}.`,
+    ...aboutComponent(host, NAME, 'fails its TLS handshake with etcd'),
+    detail: quote(line.text),
     place: `${host.name}/${NAME}`,
     topic: 'certificates',
     evidence: line.evidence,
@@ -192,6 +194,11 @@ function whyNotReady(world: World, host: ObservedHost): Finding | undefined {
     'encryption-provider-config',
     asStarted(host, NAME),
   );
-  const text = `${title} isn’t ready, because it has no key that decrypts \`${unreadableKey}\`.`;
-  return withPendingRepair(world, { text, place, causes, otherwise });
+  return withPendingRepair(world, {
+    ...aboutComponent(host, NAME, 'isn’t ready'),
+    reason: `it has no key that decrypts \`${unreadableKey}\``,
+    place,
+    causes,
+    otherwise,
+  });
 }

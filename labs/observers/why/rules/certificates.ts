@@ -7,6 +7,7 @@ import { listFaults } from '../blame/actions.ts';
 import { readFileAt } from '../blame/files.ts';
 import { loadTimeOf } from '../blame/load-times.ts';
 import { causeOf, formatCount, type Cause, type Finding } from '../finding.ts';
+import { aboutHost } from '../statement.ts';
 import type { World } from '../world.ts';
 import { kubeconfigOf } from './api-clients.ts';
 import { nameOf } from './processes.ts';
@@ -56,13 +57,13 @@ export function whyExpired(
         ? world.hostsOf('kube-apiserver').find((one) => isValid(one, ADMIN_CONF))
         : undefined;
     const others = SERVING[name]
-      ? ' kubeadm issues the node’s other certificates at the same time, so check them all.'
-      : '';
+      ? 'kubeadm issues the node’s other certificates at the same time, so check them all.'
+      : undefined;
     const check = `ssh ${host.name} kubeadm certs check-expiration`;
     return {
-      text:
-        `The certificate in \`${path}\` on ${host.name} has expired, ` +
-        `so every new connection that needs it fails.${others}`,
+      ...aboutHost(host.name, (hosts) => `The certificate in \`${path}\` on ${hosts} has expired.`),
+      effect: 'every new connection that needs it fails',
+      remarks: [others],
       place: name === 'kubectl' ? host.name : `${host.name}/${name}`,
       topic: 'certificates',
       evidence:

@@ -2,7 +2,15 @@
 import type { Pod, Service } from '../../../cluster/api/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameDeletion } from '../blame/objects.ts';
-import { firstOf, latestOf, present, quote, type Cause, type Finding, type Findings } from '../finding.ts';
+import {
+  firstOf,
+  latestOf,
+  present,
+  quote,
+  type Cause,
+  type Finding,
+  type Findings,
+} from '../finding.ts';
 import type { ClientRun } from '../recording/change-log.ts';
 import type { World } from '../world.ts';
 import { hostAt, resolve } from './addresses.ts';
@@ -75,7 +83,7 @@ export function whyCommandFails(world: World, command: ClientRun): Finding {
   const result = hasHttpError(command)
     ? `got a response with the HTTP status ${command.status!.code}`
     : process.exit
-      ? `failed${line ? `: ${quote(line)}` : ''}`
+      ? 'failed'
       : 'is still waiting';
   const text = `${program}${where} ${result}.`;
   const isFinal = process.exit !== undefined && !/^warning/i.test(line ?? '');
@@ -83,7 +91,8 @@ export function whyCommandFails(world: World, command: ClientRun): Finding {
     () => [isFinal ? whyUnsupported(line) : undefined],
     () => whyProgramFails(world, host, command),
   );
-  return { text, place: host.name, because, otherwise: adviceFor(command) };
+  const detail = line && process.exit && !hasHttpError(command) ? quote(line) : undefined;
+  return { text, detail, place: host.name, because, otherwise: adviceFor(command) };
 }
 
 function whyProgramFails(world: World, host: ObservedHost, run: ClientRun): Findings {
@@ -101,7 +110,9 @@ function whyWrongPage(world: World, { dials }: ClientRun): Findings {
   const { pods, services } = world.sources.stored;
   for (const service of services()) {
     const { clusterIP, ports = [], selector } = service.spec;
-    const used = ports.find((entry) => port === (clusterIP === address ? entry.port : entry.nodePort));
+    const used = ports.find(
+      (entry) => port === (clusterIP === address ? entry.port : entry.nodePort),
+    );
     const [pod] = used && selector ? selectPods(world, service, { matchLabels: selector }) : [];
     if (pod) return [whyConfigIgnored(world, pod, targetPortOf(service, pod, used!.port) ?? port)];
   }

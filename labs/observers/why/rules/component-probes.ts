@@ -6,10 +6,11 @@ import { manifestPath } from '../../../topology/static-pods.ts';
 import type { NoteLog } from '../../inside/recording/note-log.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import type { ComponentName } from '../../state/state-shape.ts';
-import { blameFile, readFileAt } from '../blame/files.ts';
+import { blameFile, readFileAt, unlessCreated } from '../blame/files.ts';
 import { quote, type Cause, type Finding } from '../finding.ts';
+import { formatSentence } from '../statement.ts';
 import type { World } from '../world.ts';
-import { titleOf } from './processes.ts';
+import { aboutComponent } from './processes.ts';
 import { withPendingRepair } from './repairs.ts';
 
 const KINDS = ['startup', 'liveness', 'readiness'] as const;
@@ -79,10 +80,11 @@ function whyFails(
   if (isUp ? !cause && !isRefused && !output.includes('statuscode') : !cause || !wasProbed)
     return undefined;
   const effect = kind === 'readiness' ? 'its pod isn’t ready' : 'the kubelet keeps restarting it';
-  const mechanism = `${titleOf(host, name)} fails its ${kind} probe, so ${effect}.`;
+  const statement = { ...aboutComponent(host, name, `fails its ${kind} probe`), effect };
   return withPendingRepair(world, {
-    text: `${mechanism} The probe gets ${quote(output)}.`,
-    mechanism,
+    ...statement,
+    remarks: [`The probe gets ${quote(output)}.`],
+    mechanism: formatSentence(statement),
     place: `${host.name}/${name}`,
     topic: kind === 'readiness' ? 'readiness' : 'liveness',
     evidence: [`ssh ${host.name} journalctl -u kubelet | grep 'Probe failed'`, sandbox.name],
@@ -101,7 +103,7 @@ function blameSettings(
   const path = manifestPath(name);
   const loaded = read(readFileAt(world, host, path, loadedUs));
   const cause = blameFile(world, host, path, (text) => read(text) === loaded, loadedUs);
-  return cause?.did.startsWith('created') ? undefined : cause;
+  return unlessCreated(cause);
 }
 
 export function whyProbesFail(

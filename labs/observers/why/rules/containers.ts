@@ -12,6 +12,7 @@ import {
   describeWrite,
   keyOf,
   keyOfObject,
+  type Field,
 } from '../blame/objects.ts';
 import { blameStop } from '../blame/stops.ts';
 import { blameError, blameWorkload, RECOVERY_US } from '../blame/workloads.ts';
@@ -72,10 +73,15 @@ function whyNotPulledYet(world: World, pod: Pod, image: string | undefined): Fin
   );
   if (!edit || failures.length === 0) return undefined;
   if (failures.some(({ message }) => message!.includes(`"${image}"`))) return undefined;
-  const text =
-    `${pod.metadata.name} has the image \`${image}\` now, and is waiting for the kubelet to pull ` +
-    'it. Its status still shows the error or back-off of the old image.';
-  return { text, mechanism: text, topic: 'images', causes: [triedBefore(describeWrite(edit))] };
+  const text = `${pod.metadata.name} has the image \`${image}\` now, and is waiting for the kubelet to pull it.`;
+  const remarks = ['Its status still shows the error or back-off of the old image.'];
+  return {
+    text,
+    remarks,
+    mechanism: text,
+    topic: 'images',
+    causes: [triedBefore(describeWrite(edit))],
+  };
 }
 
 /** Whether a container that used to exit as soon as it started has now stayed up. */
@@ -91,13 +97,10 @@ export function blameContainer(
   world: World,
   pod: Pod,
   container: string,
-  name: string,
-  read: (one: Container) => unknown,
-  isSuspectOnly = false,
+  { read, ...field }: Field<Container>,
 ): Cause | undefined {
   return blamePodField(world, pod, {
-    name,
-    isSuspectOnly,
+    ...field,
     read: ({ spec }) => {
       const found = [...(spec.initContainers ?? []), ...spec.containers].find(
         (one) => one.name === container,
@@ -118,12 +121,17 @@ function whyWaiting(world: World, pod: Pod, { name, state }: Status): Finding | 
     const pending = whyNotPulledYet(world, pod, image);
     if (pending) return pending;
     return {
-      text:
-        `The kubelet can’t pull the image \`${image}\` for ${pod.metadata.name}. ` +
-        'Either it’s mistyped, or the lab doesn’t have it.',
+      text: `The kubelet can’t pull the image \`${image}\` for ${pod.metadata.name}.`,
+      remarks: ['Either it’s mistyped, or the lab doesn’t have it.'],
       topic: 'images',
       evidence: [describe, 'Image'],
-      causes: [blameContainer(world, pod, name, `the image \`${image}\``, (one) => one.image)],
+      causes: [
+        blameContainer(world, pod, name, {
+          name: 'the image',
+          shown: `\`${image}\``,
+          read: (container) => container.image,
+        }),
+      ],
       otherwise,
     };
   }
@@ -132,9 +140,8 @@ function whyWaiting(world: World, pod: Pod, { name, state }: Status): Finding | 
   if (repaired) return repaired;
   const missing = whyMissing(world, pod, message);
   return {
-    text:
-      `The kubelet can’t create the container ${name} of ` +
-      `${pod.metadata.name}${missing ? '' : `: ${quote(message)}`}.`,
+    text: `The kubelet can’t create the container ${name} of ${pod.metadata.name}.`,
+    detail: missing ? undefined : quote(message),
     evidence: [describe, reason],
     because: [missing],
     causes: missing ? [] : [blameError(world, pod, message)],
@@ -207,13 +214,10 @@ function whyExiting(
   );
   if (killed) {
     const probe = killed.message!.includes('startup') ? 'startup' : 'liveness';
-    return whyProbeFails(
-      world,
-      pod,
-      name,
-      probe,
-      `${title} fails its ${probe} probe, so the kubelet keeps restarting it`,
-    );
+    return whyProbeFails(world, pod, name, probe, {
+      text: `${title} fails its ${probe} probe.`,
+      effect: 'the kubelet keeps restarting it',
+    });
   }
   // A signal, or a single exit, is no crash loop.
   const wasStopped = exit.exitCode > SIGNAL_EXIT_CODE;
@@ -235,9 +239,8 @@ function whyExiting(
     (fatal && !isFinal ? whyDependencyFails(world, pod, host, fatal) : undefined);
   if (exit.exitCode === 0 && !starved) return whyRestartedAnyway(world, pod, title);
   return {
-    text:
-      `${title} ${isFinal ? 'exited' : 'keeps exiting'} with code ` +
-      `${exit.exitCode}${error ? `: ${quote(error)}` : ''}.`,
+    text: `${title} ${isFinal ? 'exited' : 'keeps exiting'} with code ${exit.exitCode}.`,
+    detail: error && quote(error),
     topic: 'crashLoops',
     evidence: (exit.reason !== 'StartError' && fatal?.evidence) || [describe, 'Exit Code'],
     because: [starved],
@@ -267,7 +270,7 @@ function whyOutOfMemory(world: World, pod: Pod, name: string, title: string): Fi
   const limited =
     limit === undefined
       ? undefined
-      : blameContainer(world, pod, name, `a memory limit of ${limit}`, limitOf);
+      : blameContainer(world, pod, name, { name: `a memory limit of ${limit}`, read: limitOf });
   return {
     text:
       `${title} is killed for using more memory than ` +

@@ -26,6 +26,7 @@ import {
   quote,
   type Finding,
 } from '../finding.ts';
+import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { describeHeldUpdate } from './holds.ts';
 import { askAgain } from './overdue.ts';
@@ -158,7 +159,7 @@ export function whyWorkloadFails(world: World, workload: Workload): Finding | un
 function findFreshEdit(world: World, workload: Workload): Partial<Finding> | undefined {
   const edit = changesOf(world, keyOfObject(workload)).at(-1);
   if (!edit || world.kernel.nowUs - edit.atUs > SECOND) return undefined;
-  const title = describeObject(workload).replace('the', 'The');
+  const title = capitalize(describeObject(workload));
   const labels = templateOf(workload)?.metadata?.labels;
   return {
     mechanism: `${title} is waiting for its controller to create pods.`,
@@ -167,7 +168,7 @@ function findFreshEdit(world: World, workload: Workload): Partial<Finding> | und
 }
 
 function describeShortfall(workload: Workload, state: WorkloadState | undefined): string {
-  const title = describeObject(workload).replace('the', 'The');
+  const title = capitalize(describeObject(workload));
   const { desired, ready = 0, updated = desired } = state ?? {};
   if (state?.job) {
     return state.problem
@@ -195,6 +196,7 @@ function whyPaused(world: World, workload: Workload): Finding {
   };
   return {
     text: 'Its rollout is paused.',
+    refersBack: true,
     mechanism: `The rollout of ${describeObject(workload)} is paused.`,
     next: `It stays paused until you run \`kubectl rollout resume ${argumentsOf(workload)}\`.`,
     causes: [blameField(world, workload, field)],
@@ -210,6 +212,7 @@ function whyNotCreated(world: World, workload: Workload): Finding[] {
     return [
       {
         text: 'It’s missing pods, because a controller that it needs isn’t working.',
+        refersBack: true,
         topic: 'controllers',
         because: idle,
       },
@@ -249,8 +252,8 @@ function whyNotCreated(world: World, workload: Workload): Finding[] {
     {
       text: isCurrent
         ? `The API server refuses ${creates} tries to create.`
-        : `At ${formatTime(refusedUs)}, the API server refused ${creates} tried to create: ` +
-          `${quote(failure.message)}.`,
+        : `At ${formatTime(refusedUs)}, the API server refused ${creates} tried to create.`,
+      detail: isCurrent ? undefined : quote(failure.message),
       topic: 'admission',
       evidence: [`kubectl describe ${argumentsOf(creator)}`, excerptOf(failure.message)],
       because: isCurrent
@@ -290,6 +293,7 @@ function whyOverridden(world: World, workload: Workload): Finding | undefined {
     text:
       `It was scaled to ${asked}, but ${describeObject(autoscaler)} set it back, ` +
       `because it allows at most ${maxReplicas}.`,
+    refersBack: true,
     topic: 'controllers',
     evidence: [`kubectl get ${argumentsOf(autoscaler)}`, 'MAXPODS'],
     causes: [blameField(world, autoscaler, field)],
@@ -314,7 +318,11 @@ export function whyNoProxyPod(world: World, host: ObservedHost): Finding | undef
   const [daemonSet, node] = [world.object<Workload>(key), findNode(world, host.name)];
   const template = daemonSet && templateOf(daemonSet);
   if (!template)
-    return { text: 'Its DaemonSet doesn’t exist.', causes: [blameDeletion(world, key)] };
+    return {
+      text: 'Its DaemonSet doesn’t exist.',
+      refersBack: true,
+      causes: [blameDeletion(world, key)],
+    };
   return node && !matchesSelection(template, node)
     ? whyNoneSelected(world, daemonSet as Pod, [node], template)
     : whyWorkloadFails(world, daemonSet);

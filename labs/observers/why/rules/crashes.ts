@@ -16,6 +16,7 @@ import { describeFileChange, diffLines, listFileChanges } from '../blame/files.t
 import { attemptTimeOf } from '../blame/load-times.ts';
 import { causeOf, latestOf, present, quote, type Cause, type Finding } from '../finding.ts';
 import { FATAL, findFatal, readComponentLog, staticPodNameOf, type LoggedLine } from '../logs.ts';
+import type { Statement } from '../statement.ts';
 import type { World } from '../world.ts';
 import { whyNoApi } from './api-clients.ts';
 import { whyNoEtcd } from './api-servers.ts';
@@ -25,7 +26,7 @@ import { whyMemberLeftOver } from './members.ts';
 import { isOverdue, stuck } from './overdue.ts';
 import { whyOverloaded } from './overload.ts';
 import { blameBoot } from './power.ts';
-import { nameOf, titleOf } from './processes.ts';
+import { aboutComponent, nameOf, titleOf } from './processes.ts';
 import { whyMemberFails, whyMemberRefused } from './quorum.ts';
 import { awaiting, downSince } from './recovery.ts';
 import { findRestart, findWait, triedBefore, withPendingRepair } from './repairs.ts';
@@ -38,6 +39,8 @@ const NO_RUNTIME = /validate service connection/;
 /** The kubelet keeps trying, so the pod looks as if it were starting. */
 const NO_VOLUME = /^MountVolume\.SetUp failed/;
 
+export const STARTUPS = { restarting: 'keeps restarting', unfinished: 'can’t finish starting' };
+
 /** What a component lacked, by the error that it exits with. */
 const NEEDS: readonly (readonly [component: RegExp, error: RegExp, lack: string])[] = [
   [/./, /no space left/i, 'its disk was full'],
@@ -47,14 +50,18 @@ const NEEDS: readonly (readonly [component: RegExp, error: RegExp, lack: string]
 ];
 
 export function whyCrashing(world: World, host: ObservedHost, name: ComponentName): Finding {
-  const title = titleOf(host, name);
   const [last] = host.containers(name).filter(({ state }) => state === 'exited');
   const overload = last?.reason === 'OOMKilled' && whyOverloaded(world, host);
-  if (overload) return { text: `${title} ran out of memory and was killed.`, because: [overload] };
+  if (overload)
+    return {
+      ...aboutComponent(host, name, 'ran out of memory and was killed'),
+      because: [overload],
+    };
   const held = whyHeldBack(world, host, name) ?? whyDraining(world, host, name);
   if (held) return held;
   const leftOver = name === 'etcd' && whyMemberLeftOver(world, host);
-  if (leftOver) return { text: `${title} exits when it starts.`, because: [leftOver] };
+  if (leftOver)
+    return { ...aboutComponent(host, name, 'exits when it starts'), because: [leftOver] };
   const [unstarted, refusedUs] = whyUnstarted(world, host, name) ?? [];
   const fatal = unstarted ? undefined : findFatal(readFailedRun(world, host, name));
   const error = unstarted ?? fatal?.text ?? '';
@@ -73,18 +80,18 @@ export function whyCrashing(world: World, host: ObservedHost, name: ComponentNam
     const otherwise = isOverdue(world)
       ? stuck(`the log of ${name} on ${host.name}`)
       : 'That normally takes less than a minute, so ask again then.';
-    const text = `${title} is starting.`;
+    const starting = aboutComponent(host, name, 'is starting');
     // An untested edit may yet make it exit.
-    if (blameConfig(world, host, name, error).length > 0) return { text, otherwise };
+    if (blameConfig(world, host, name, error).length > 0) return { ...starting, otherwise };
     const onsetUs = name === 'kube-apiserver' ? downSince(world, host) : last?.finishedAtUs;
-    return { ...awaiting(world, `${host.name}/${name}`, text, onsetUs), otherwise };
+    return { ...awaiting(world, `${host.name}/${name}`, starting, onsetUs), otherwise };
   }
   const over = because.length + causes.length === 0 && whyNotBack(world, host, name, error);
   if (over) return over;
   const log = isUnit ? `\`journalctl -u ${name}\`` : 'its log with `crictl logs`';
   const finding: Finding = {
     place: `${host.name}/${name}`,
-    text: describeCrash(title, isStarting, unstarted, fatal, because.length > 0),
+    ...describeCrash(host, name, { isStarting, isStarved: because.length > 0, unstarted, fatal }),
     topic: because.length > 0 ? undefined : 'crashes',
     evidence: because.length > 0 ? undefined : fatal?.evidence,
     because,
@@ -93,7 +100,12 @@ export function whyCrashing(world: World, host: ObservedHost, name: ComponentNam
   };
   const isRepaired = withPendingRepair(world, finding) !== finding;
   return isRepaired
-    ? { ...finding, text: `${title} failed at its last start: ${quote(error)}.` }
+    ? {
+        ...finding,
+        ...aboutComponent(host, name, 'failed at its last start'),
+        detail: quote(error),
+        startup: undefined,
+      }
     : finding;
 }
 
@@ -115,7 +127,7 @@ function whyDraining(world: World, host: ObservedHost, name: ComponentName): Fin
   const wait = `The kubelet is waiting for ${nameOf(host, name)} to exit, and then restarts it.`;
   return {
     ...(!edit && awaiting(world, `${host.name}/${name}`, wait, downSince(world, host))),
-    text: `${titleOf(host, name)} is still shutting down, and the kubelet restarts it after that.`,
+    ...aboutComponent(host, name, 'is still shutting down, and the kubelet restarts it after that'),
     causes: [edit && causeOf(edit.change, describeFileChange(edit).did)],
     otherwise: isOverdue(world) ? stuck(`the kubelet’s log on ${host.name}`) : 'Ask again then.',
   };
@@ -180,9 +192,9 @@ function whyNotBack(
     : findReturn(world, host, name);
   // A systemd service has no container to tell the time of its last attempt.
   const triedUs = host.machine.systemd.find(`${name}.service`)?.times.inactiveExitUs ?? exitUs;
-  const text = `${title} exited because ${lack}. That’s over, but it ${state}.`;
   return {
-    text,
+    ...aboutComponent(host, name, `exited because ${lack}`),
+    remarks: [`That’s over, but it ${state}.`],
     mechanism: `${title} ${state}.`,
     topic: 'crashLoops',
     causes: [triedBefore((repair?.origin?.atUs ?? -1) >= triedUs ? repair : undefined)],
@@ -204,7 +216,8 @@ function whyHeldBack(world: World, host: ObservedHost, name: ComponentName): Fin
     ({ atUs }) => atUs <= startedAtUs,
   );
   return {
-    text: `${titleOf(host, name)} still starts from its old manifest, and exits: ${quote(error)}.`,
+    ...aboutComponent(host, name, 'still starts from its old manifest, and exits'),
+    detail: quote(error),
     topic: 'manifests',
     // The link below says what the repaired manifest is waiting for.
     causes: [edit && causeOf(edit.change, describeFileChange(edit).did)],
@@ -225,16 +238,22 @@ function whyHeldBack(world: World, host: ObservedHost, name: ComponentName): Fin
   };
 }
 
-function describeCrash(
-  title: string,
-  isStarting: boolean,
-  unstarted: string | undefined,
-  fatal: LoggedLine | undefined,
-  isStarved: boolean,
-): string {
-  if (unstarted) return `${title} can’t be started: ${quote(unstarted)}.`;
-  if (isStarved) return `${title} ${isStarting ? 'can’t finish starting' : 'keeps restarting'}.`;
-  return fatal ? `${title} exits when it starts: ${quote(fatal.text)}.` : `${title} isn’t running.`;
+interface Crash {
+  readonly isStarting: boolean;
+  /** It lacks something from outside itself. */
+  readonly isStarved: boolean;
+  readonly unstarted: string | undefined;
+  readonly fatal: LoggedLine | undefined;
+}
+
+function describeCrash(host: ObservedHost, name: ComponentName, crash: Crash): Finding {
+  const { fatal, isStarting, isStarved, unstarted } = crash;
+  const say = (predicate: string): Statement => aboutComponent(host, name, predicate);
+  if (unstarted) return { ...say('can’t be started'), detail: quote(unstarted) };
+  const startup = isStarting ? 'unfinished' : 'restarting';
+  if (isStarved) return { ...say(STARTUPS[startup]), startup };
+  if (fatal) return { ...say('exits when it starts'), detail: quote(fatal.text) };
+  return say('isn’t running');
 }
 
 /** The kubelet's reason, if a static pod's container was never created or started, and when. */

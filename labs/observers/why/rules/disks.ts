@@ -3,6 +3,7 @@ import { diskOf } from '../../scene.ts';
 import { programOf, type ObservedHost } from '../../state/hosts.ts';
 import { clickOf, listActions, listFaults } from '../blame/actions.ts';
 import { causeOf, type Finding } from '../finding.ts';
+import { aboutHost } from '../statement.ts';
 import type { World } from '../world.ts';
 
 /** Below this, etcd only warns. */
@@ -19,7 +20,10 @@ export function whyFull(world: World, { machine, name }: ObservedHost): Finding 
     .map(([subject, changes]) => ({ path: subject.slice(name.length + 1), origin: changes.at(-1) }))
     .filter(({ path }) => machine.files.size(path) >= LARGE_SHARE * machine.disk.capacity);
   return {
-    text: `The disk of ${name} is ${diskOf(machine)?.isFull ? '' : 'nearly '}full.`,
+    ...aboutHost(
+      name,
+      (hosts) => `The disk of ${hosts} is ${diskOf(machine)?.isFull ? '' : 'nearly '}full.`,
+    ),
     place: name,
     evidence: large[0] && [`ssh ${name} ls -lh ${large[0].path}`, large[0].path],
     causes: large.map(({ origin, path }) =>
@@ -32,11 +36,16 @@ export function whyFull(world: World, { machine, name }: ObservedHost): Finding 
 /** For a kubelet that has found its disk too full, now or earlier. */
 export function whyShortOfDisk(world: World, host: ObservedHost): Finding {
   const fault = listFaults(world, 'fill-disk').findLast(({ what }) => what.machine === host.name);
-  const text =
-    `The disk of ${host.name} was too full, but has room again. By default, ` +
-    'DiskPressure lasts five minutes beyond that.';
   const causes = [causeOf(fault, `filled the disk of ${host.name}`)];
-  return whyFull(world, host) ?? { text, place: host.name, causes, otherwise: 'Ask again then.' };
+  return (
+    whyFull(world, host) ?? {
+      text: `The disk of ${host.name} was too full, but has room again.`,
+      remarks: ['By default, DiskPressure lasts five minutes beyond that.'],
+      place: host.name,
+      causes,
+      otherwise: 'Ask again then.',
+    }
+  );
 }
 
 export function whySlowDisk(world: World, host: ObservedHost): Finding | undefined {
@@ -45,9 +54,11 @@ export function whySlowDisk(world: World, host: ObservedHost): Finding | undefin
   if (syncUs < HARMFUL_SYNC_US) return whySaturated(world, host);
   const fault = listFaults(world, 'slow-disk').findLast(({ what }) => what.machine === name);
   return {
-    text:
-      `Each fsync on ${name} takes ${syncUs / MILLISECOND} ms, ` +
-      'and etcd needs one for every write.',
+    ...aboutHost(
+      name,
+      (hosts) =>
+        `Each fsync on ${hosts} takes ${syncUs / MILLISECOND} ms, and etcd needs one for every write.`,
+    ),
     place: `${name}/etcd`,
     causes: [causeOf(fault, `slowed down the disk of ${name}`)],
     otherwise: `Look for what else is using the disk of ${name}.`,
@@ -66,7 +77,11 @@ function whySaturated(world: World, host: ObservedHost): Finding | undefined {
   const path = writer.argv.find((word) => word.startsWith('of='))?.slice('of='.length);
   const write = world.changes.read('file').get(`${name}:${path}`)?.at(-1);
   return {
-    text: `\`dd\` keeps the disk of ${name} busy, and each of etcd’s writes waits behind it.`,
+    ...aboutHost(
+      name,
+      (hosts) =>
+        `\`dd\` keeps the disk of ${hosts} busy, and each of etcd’s writes waits behind it.`,
+    ),
     place: `${name}/etcd`,
     evidence: [`ssh ${name} ps aux`, ' dd '],
     causes: [

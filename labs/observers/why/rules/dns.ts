@@ -34,7 +34,8 @@ export function whyLookupsFail(world: World, pod: Pod): Finding | undefined {
     because.push(...whyNoRecord(world, service));
   if (because.length === 0) return undefined;
   return {
-    text: `${name} is ready, but its own requests fail: ${quote(line.text)}.`,
+    text: `${name} is ready, but its own requests fail.`,
+    detail: quote(line.text),
     evidence: line.evidence,
     because,
   };
@@ -73,8 +74,15 @@ export function whyUnresolved(
   const [name = '', scope = pod?.metadata.namespace ?? '', zone] = hostname.split('.');
   const other = services().find(({ metadata }) => metadata.name === name)?.metadata.namespace;
   if (!pod) {
-    const text = `${host.name} doesn’t use the cluster’s DNS, so it can’t resolve Service names.`;
-    if (other) return [{ text, topic: 'dns', otherwise: 'Send the request from a pod.' }];
+    if (other)
+      return [
+        {
+          text: `${host.name} doesn’t use the cluster’s DNS.`,
+          effect: 'it can’t resolve Service names',
+          topic: 'dns',
+          otherwise: 'Send the request from a pod.',
+        },
+      ];
     const unknown = whyWrongAddress(
       world,
       host,
@@ -131,6 +139,7 @@ function whyOtherNameserver(
     JSON.stringify([spec.dnsPolicy, spec.hostNetwork, spec.dnsConfig]);
   return {
     text: `Its nameserver is ${nameserver} and not the cluster’s DNS, because it has ${setting}.`,
+    refersBack: true,
     place: `Pod/${pod.metadata.name}`,
     topic: 'dns',
     evidence: [`kubectl get ${argumentsOf(pod)} -o yaml`, setting.slice(1, -1)],
@@ -149,7 +158,8 @@ function whyWrongAnswers(world: World, dns: Service): Finding | undefined {
   const line = findRecent(world, log, /plugin\/errors:/, world.kernel.nowUs - QUERY_ERROR_US);
   if (starved || !line) return starved ?? whyNotAuthoritative(world);
   return {
-    text: `CoreDNS is running, but reports errors: ${quote(line.text)}.`,
+    text: 'CoreDNS is running, but reports errors.',
+    detail: quote(line.text),
     place: `Pod/${pod.metadata.name}`,
     evidence: line.evidence,
     causes: [blameError(world, pod, line.text)],
@@ -164,9 +174,8 @@ function whyNotAuthoritative(world: World): Finding | undefined {
   if (!config || read(config)) return undefined;
   const did = (it: string): string => `edited ${it}`;
   return {
-    text:
-      'The Corefile has no `kubernetes` plugin for `cluster.local`, ' +
-      'so Service names don’t resolve.',
+    text: 'The Corefile has no `kubernetes` plugin for `cluster.local`.',
+    effect: 'Service names don’t resolve',
     topic: 'dns',
     evidence: ['kubectl get configmap coredns -n kube-system -o yaml', 'Corefile'],
     causes: [blameField(world, config, { name: 'that Corefile', read, did })],

@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../../cluster/api/index.ts';
 import { argumentsOf, blameField, describeObject } from '../blame/objects.ts';
 import { present, type Finding } from '../finding.ts';
+import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { askAgain } from './overdue.ts';
 import { whyNoController } from './controllers.ts';
@@ -22,7 +23,7 @@ export function whyHeld(world: World, object: KubeObject): Finding | undefined {
   const isBuiltIn = BUILT_IN.test(finalizer);
   return {
     text:
-      `${describeObject(object).replace('the', 'The')} was deleted, ` +
+      `${capitalize(describeObject(object))} was deleted, ` +
       `but stays until a controller removes its finalizer \`${finalizer}\`.`,
     place: `${object.kind}/${object.metadata.name}`,
     topic: 'finalizers',

@@ -10,6 +10,7 @@ import { describeFileChange, listFileChanges } from '../blame/files.ts';
 import { blameDeletion, changesOf, keyOf } from '../blame/objects.ts';
 import { causeOf, firstOf, formatList, present, type Cause, type Finding } from '../finding.ts';
 import type { ClientRun } from '../recording/change-log.ts';
+import { formatSentence } from '../statement.ts';
 import type { World } from '../world.ts';
 import { blameTime } from './certificates.ts';
 import { whyDialFails } from './commands.ts';
@@ -89,11 +90,11 @@ export function whyNotSetUp(world: World, host: ObservedHost): Finding | undefin
   const remedy = `It stays that way until you run ${command} there.`;
   const unset = findCommand(world, 'kubeadm', / (init|join)\b/, host) ? 'finished setting' : 'set';
   const reason = reset ? 'it was reset and hasn’t joined again' : `kubeadm hasn’t ${unset} it up`;
-  const text = `${name} isn’t part of a cluster, because ${reason}.`;
+  const statement = { text: `${name} isn’t part of a cluster.`, reason };
   const isRetrying = machine.systemd.find('kubelet.service')?.state === 'activating';
   return {
-    text,
-    mechanism: text,
+    ...statement,
+    mechanism: formatSentence(statement),
     remarks: isRetrying ? ['Without a configuration, its kubelet exits whenever it starts.'] : [],
     place: name,
     evidence: [`ssh ${name} ls ${KUBELET_CONF}`, 'No such file'],
@@ -116,7 +117,8 @@ function whyTokenUnknown(world: World, id: string): Finding {
   const expirySeconds = parseTimestamp(atob(expiration)) ?? Infinity;
   const isExpired = expirySeconds < EPOCH_SECONDS + world.kernel.wallUs / SECOND;
   return {
-    text: `The cluster has no valid bootstrap token ${id}. By default, a token lasts 24 hours.`,
+    text: `The cluster has no valid bootstrap token ${id}.`,
+    remarks: ['By default, a token lasts 24 hours.'],
     topic: 'authentication',
     causes: [
       blameDeletion(world, key) ??

@@ -14,13 +14,15 @@ import type { World } from '../world.ts';
 
 /** Source: client-go tools/clientcmd `ClusterDefaults` */
 export const FALLBACK_SERVER = 'http://localhost:8080';
-const FALLS_BACK = 'so kubectl falls back to localhost:8080';
+const FALLS_BACK = 'kubectl falls back to localhost:8080';
 
 export interface Settings {
   readonly namespace?: string | undefined;
   readonly config?: RestConfig;
   /** Why kubectl can't use the file, as a predicate. */
   readonly problem?: string | undefined;
+  readonly effect?: string;
+  readonly detail?: string;
 }
 
 /** A kubeconfig as it was when kubectl read it. */
@@ -63,7 +65,8 @@ export class KubeconfigFile {
     if (this.#text === undefined) {
       const admin = '/etc/kubernetes/admin.conf';
       return {
-        text: `${place} has no kubeconfig at \`${path}\`${fallsBack ? `, ${FALLS_BACK}` : ''}.`,
+        text: `${place} has no kubeconfig at \`${path}\`.`,
+        effect: fallsBack ? FALLS_BACK : undefined,
         place,
         causes: [blameMissing(this.#world, this.#host, path)],
         otherwise: machine.files.isFile(admin)
@@ -76,8 +79,14 @@ export class KubeconfigFile {
     if (!settings.problem) return undefined;
     return {
       text: `The kubeconfig \`${path}\` on ${place} ${settings.problem}.`,
+      effect: settings.effect,
+      detail: settings.detail,
       place,
-      causes: [this.blame(({ problem }) => problem === settings.problem)],
+      causes: [
+        this.blame(
+          ({ detail, problem }) => problem === settings.problem && detail === settings.detail,
+        ),
+      ],
       otherwise: `Read \`${path}\` on ${place}.`,
     };
   }
@@ -102,17 +111,17 @@ function readSettings(reader: FileReader, path: string): Settings {
   const context = file['current-context'];
   const chosen = currentContext(file);
   if (!context || typeof chosen === 'string')
-    return { problem: `has no current context, ${FALLS_BACK}` };
+    return { problem: 'has no current context', effect: FALLS_BACK };
   const { namespace } = chosen;
   const config = restConfigOf(reader, path, '', { usualServer: FALLBACK_SERVER });
-  if (typeof config === 'string') return { namespace, problem: `is invalid: ${quote(config)}` };
+  if (typeof config === 'string')
+    return { namespace, problem: 'is invalid', detail: quote(config) };
   const isAnonymous = config.server.startsWith('https:') && !config.certificate && !config.token;
-  const problem =
-    config.server === FALLBACK_SERVER
-      ? `has no server for the context ${context}, ${FALLS_BACK}`
-      : isAnonymous
-        ? `has no credentials for the context ${context}`
-        : undefined;
+  if (config.server === FALLBACK_SERVER) {
+    const problem = `has no server for the context ${context}`;
+    return { config, namespace, problem, effect: FALLS_BACK };
+  }
+  const problem = isAnonymous ? `has no credentials for the context ${context}` : undefined;
   return { config, namespace, problem };
 }
 

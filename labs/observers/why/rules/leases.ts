@@ -6,7 +6,7 @@ import { argumentsOf, blameField, keyOf } from '../blame/objects.ts';
 import { formatTime, present, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
 import { whyNoApi } from './api-clients.ts';
-import { titleOf, whyNotRunning } from './processes.ts';
+import { aboutComponent, whyNotRunning } from './processes.ts';
 import { withPendingRepairs } from './repairs.ts';
 
 type Elected = 'kube-scheduler' | 'kube-controller-manager';
@@ -23,9 +23,8 @@ export function whyCannotLead(
   const trouble = because.every(({ topic }) => topic === 'rbac')
     ? 'the API server refuses some of its requests'
     : 'can’t use the API';
-  const text = `${titleOf(host, name)} is running, but ${trouble}.`;
   return withPendingRepairs(world, {
-    text,
+    ...aboutComponent(host, name, `is running, but ${trouble}`),
     place: `${host.name}/${name}`,
     topic: 'leases',
     because,
@@ -44,7 +43,8 @@ export function whyNoLeader(world: World, name: Elected): Finding[] {
   const lease = world.object<Lease>(keyOf('Lease', 'kube-system', name));
   const { spec } = lease ?? {};
   const field = {
-    name: `the holder \`${spec?.holderIdentity}\``,
+    name: 'the holder',
+    shown: `\`${spec?.holderIdentity}\``,
     read: (one: Lease) => one.spec?.holderIdentity,
   };
   const holder = world.host(spec?.holderIdentity?.split('_')[0]);
@@ -56,9 +56,10 @@ export function whyNoLeader(world: World, name: Elected): Finding[] {
   const from = isLate ? 'the standby first read it' : 'its last renewal';
   return [
     {
-      text:
-        `No ${name} leads. A standby has to wait until the last leader’s Lease expires, ` +
-        `${durationSeconds} seconds after ${from}.`,
+      text: `No ${name} leads.`,
+      remarks: [
+        `A standby has to wait until the last leader’s Lease expires, ${durationSeconds} seconds after ${from}.`,
+      ],
       mechanism: `No ${name} leads, because a standby has to wait for the Lease to expire.`,
       evidence: lease && [`kubectl describe ${argumentsOf(lease)}`, 'Lease Duration Seconds'],
       place: `${able[0]!.name}/${name}`,

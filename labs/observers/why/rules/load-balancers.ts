@@ -70,12 +70,19 @@ export function whyBalancerFails(
   }
   if (stuck[0]) {
     const { isUp, name } = stuck[0];
-    const detail = isUp
-      ? ''
-      : ` HAProxy has marked ${name} down, but leaves open connections alone.`;
-    const text = `Its connection through the load balancer leads to ${name}.${detail}`;
+    const remark = isUp
+      ? undefined
+      : `HAProxy has marked ${name} down, but leaves open connections alone.`;
     const evidence = isUp ? undefined : logOf(host, name);
-    return { text, place, topic: 'balancer', evidence, because: stuck.flatMap(whyBad) };
+    return {
+      text: `Its connection through the load balancer leads to ${name}.`,
+      remarks: [remark],
+      refersBack: true,
+      place,
+      topic: 'balancer',
+      evidence,
+      because: stuck.flatMap(whyBad),
+    };
   }
   if (used.length > 0 || bad.length === 0) return undefined;
   const names = formatList(bad.map(({ name }) => name));

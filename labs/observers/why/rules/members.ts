@@ -23,7 +23,9 @@ interface Listed {
 
 /** As a member that has a leader lists them. */
 export function listMembers(world: World): Listed[] {
-  const witness = world.hostsOf('etcd').find((host) => world.view<EtcdView>(host, 'etcd')?.leaderId);
+  const witness = world
+    .hostsOf('etcd')
+    .find((host) => world.view<EtcdView>(host, 'etcd')?.leaderId);
   if (!witness) return [];
   const etcdctl = etcdctlOn(world.cluster.topology, witness.machine);
   return world

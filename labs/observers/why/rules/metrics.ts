@@ -1,7 +1,8 @@
 /* Why `kubectl top` and autoscalers get no metrics. */
 import type { HorizontalPodAutoscaler, KubeObject } from '../../../cluster/api/index.ts';
 import { argumentsOf, blameDeletion, describeObject, keyOf } from '../blame/objects.ts';
-import { capitalize, quote, withDetail, type Finding } from '../finding.ts';
+import { quote, type Finding } from '../finding.ts';
+import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { blameLab } from './unsimulated.ts';
 import { whyApisUnavailable } from './webhooks.ts';
@@ -47,8 +48,8 @@ export function whyNotScaling(
   const lost = failed.find(({ reason }) => reason === 'FailedGetScale');
   if (lost) {
     const otherwise = 'Compare its `scaleTargetRef` with the workloads in its namespace.';
-    const claim = `${title} can’t read its target`;
-    return { ...withDetail(claim, quote(lost.message ?? '')), place, otherwise };
+    const detail = quote(lost.message ?? '');
+    return { text: `${title} can’t read its target.`, detail, place, otherwise };
   }
   if (!failed.some(({ reason }) => reason === 'FailedGetResourceMetric')) return undefined;
   const because = whyNoMetrics(world);

@@ -5,6 +5,7 @@ import { reachability } from '../../state/reachability.ts';
 import { listFaults } from '../blame/actions.ts';
 import { describeFileChange, listFileChanges } from '../blame/files.ts';
 import { causeOf, formatList, present, type Cause, type Finding } from '../finding.ts';
+import { aboutHost } from '../statement.ts';
 import type { World } from '../world.ts';
 
 /** A link that's any better than this slows requests down, but doesn't fail them. */
@@ -97,9 +98,11 @@ function whyFiltered(
     ? `added a DROP rule${match && ` for ${match}`} to the ${chain} chain on ${host.name}`
     : `set the ${chain} policy on ${host.name} to DROP`;
   return {
-    text: rule
-      ? `A firewall rule on ${host.name} drops ${dropped}.`
-      : `The firewall on ${host.name} drops ${dropped}, because no rule accepts them.`,
+    ...aboutHost(
+      host.name,
+      (hosts) => `${rule ? 'A firewall rule' : 'The firewall'} on ${hosts} drops ${dropped}.`,
+    ),
+    reason: rule ? undefined : 'no rule accepts them',
     place: host.name,
     topic: 'firewall',
     evidence: [`ssh ${host.name} iptables -S ${chain}`, rule ? '-j DROP' : `-P ${chain} DROP`],

@@ -6,6 +6,7 @@ import { KUBELET_CONF } from '../../../topology/empty-host.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameField, keyOf } from '../blame/objects.ts';
 import { formatTime, present, type Finding } from '../finding.ts';
+import { aboutHost, formatStatement } from '../statement.ts';
 import type { World } from '../world.ts';
 import { isOverdue, lastProgressUs, stuck } from './overdue.ts';
 import { awaiting } from './recovery.ts';
@@ -13,7 +14,7 @@ import { whyNoApi } from './api-clients.ts';
 import { whyShortOfDisk } from './disks.ts';
 import { findLeader, whyNoLeader } from './leases.ts';
 import { whyShortOfMemory } from './memory.ts';
-import { whyNotRunning } from './processes.ts';
+import { aboutComponent, whyNotRunning } from './processes.ts';
 import { withPendingRepairs } from './repairs.ts';
 import { whyNoPodNetwork, whyNoRuntime } from './runtime.ts';
 import { isMisdirected } from './restores.ts';
@@ -51,12 +52,16 @@ export function whyKubeletSilent(world: World, host: ObservedHost, localPort?: n
   );
   const requests = isPartial ? 'some of its requests' : 'its requests';
   const fate = isMisdirected(because) ? 'reach the wrong etcd cluster' : 'fail';
-  const text = down
-    ? `If the kubelet on ${host.name} were running, its requests to the API would fail too.`
-    : `The kubelet on ${host.name} is running, but ${requests} to the API ${fate}.`;
+  const statement = down
+    ? aboutHost(
+        host.name,
+        (hosts) =>
+          `If the kubelet on ${hosts} were running, its requests to the API would fail too.`,
+      )
+    : aboutComponent(host, 'kubelet', `is running, but ${requests} to the API ${fate}`);
   return present([
     down,
-    withPendingRepairs(world, { text, place: `${host.name}/kubelet`, because }),
+    withPendingRepairs(world, { ...statement, place: `${host.name}/kubelet`, because }),
   ]);
 }
 
@@ -92,9 +97,12 @@ export function whyNodeNotReady(world: World, node: Node): Finding | undefined {
           ? 'The control plane is waiting for the next heartbeat, which nothing blocks now.'
           : undefined,
       recovery: isWaiting ? { query: { subject: `${name}/kubelet` }, sinceUs } : undefined,
-      text:
-        `No heartbeat from ${name} was stored for ${GRACE_SECONDS} seconds, ` +
-        'so the node controller marked it NotReady.',
+      ...aboutHost(
+        name,
+        (hosts, areMany) =>
+          `No heartbeat from ${hosts} was stored for ${GRACE_SECONDS} seconds, so the node controller marked ${areMany ? 'them' : 'it'} NotReady.`,
+      ),
+      saysNotReady: true,
       place: name,
       topic: 'heartbeats',
       evidence: status && [`kubectl describe node ${name}`, readyOf(node)!.reason!],
@@ -111,9 +119,13 @@ export function whyNodeNotReady(world: World, node: Node): Finding | undefined {
   const wait = `${name} is waiting for its kubelet’s next status update.`;
   return {
     ...(isStale && awaiting(world, `${name}/kubelet`, wait)),
-    text:
-      `The kubelet on ${name} reports the node as NotReady, ` +
-      `because ${isNetwork ? 'it has no pod network' : 'it can’t use the container runtime'}.`,
+    ...aboutHost(
+      name,
+      (hosts, areMany) =>
+        `${areMany ? 'Each' : 'The'} kubelet on ${hosts} reports the node as NotReady.`,
+    ),
+    reason: isNetwork ? 'it has no pod network' : 'it can’t use the container runtime',
+    saysNotReady: true,
     place: name,
     evidence: [`kubectl describe node ${name}`, 'KubeletNotReady'],
     because: [because, ...silence],
@@ -126,8 +138,16 @@ export function whyNodeNotReady(world: World, node: Node): Finding | undefined {
 
 function whyHeartbeatsUnseen(world: World, node: string): Finding | undefined {
   const deaf = whyDeaf(world, findLeader(world, MANAGER), MANAGER);
-  const text = `The node controller sees none of ${node}’s heartbeats, so it marked it NotReady.`;
-  return deaf && { text, place: node, topic: 'heartbeats', because: [deaf] };
+  return (
+    deaf && {
+      text: `The node controller sees none of ${node}’s heartbeats.`,
+      effect: 'it marked it NotReady',
+      saysNotReady: true,
+      place: node,
+      topic: 'heartbeats',
+      because: [deaf],
+    }
+  );
 }
 
 function describeEviction(world: World, node: string): string | undefined {
@@ -167,7 +187,10 @@ export function whyCordoned(world: World, node: Node): Finding | undefined {
   const { name = '' } = node.metadata;
   const read = ({ spec }: Node): boolean => spec?.unschedulable === true;
   return {
-    text: `${name} is cordoned against new pods.`,
+    ...aboutHost(
+      name,
+      (hosts, areMany) => `${hosts} ${areMany ? 'are' : 'is'} cordoned against new pods.`,
+    ),
     place: name,
     topic: 'placement',
     evidence: [`kubectl get node ${name}`, 'SchedulingDisabled'],
@@ -182,7 +205,8 @@ export function whyUnderPressure(world: World, node: Node): Finding | undefined 
   const pressure = conditions.find((one) => one.endsWith('Pressure'));
   if (!pressure || !host) return undefined;
   return {
-    text: `The kubelet on ${name} reports ${pressure}, so it evicts pods and refuses new ones.`,
+    ...aboutComponent(host, 'kubelet', `reports ${pressure}`),
+    effect: 'it evicts pods and refuses new ones',
     place: name,
     evidence: [
       `kubectl describe node ${name}`,
@@ -202,6 +226,10 @@ function whyUnfit(world: World, host: ObservedHost, silence: Finding[]): Finding
     : (whyNoRuntime(world, host) ?? whyNoPodNetwork(world, host));
   // If the kubelet exits for lack of a runtime, that's one reason and not two.
   const known = present(silence.flatMap((one) => one.because ?? []));
-  if (!because || known.some(({ text }) => text === because.text)) return undefined;
-  return { text: `Even with heartbeats, ${host.name} couldn’t be Ready.`, because: [because] };
+  if (!because || known.map(formatStatement).includes(formatStatement(because))) return undefined;
+  return {
+    text: `Even with heartbeats, ${host.name} couldn’t be Ready.`,
+    refersBack: true,
+    because: [because],
+  };
 }

@@ -12,6 +12,7 @@ import type { ComponentName, ConnectionState } from '../../state/state-shape.ts'
 import { changesOf, describeObject, describeWrite, keyOfObject } from '../blame/objects.ts';
 import { distinct, present, type Finding, type Findings } from '../finding.ts';
 import { whyGone } from '../past/deletions.ts';
+import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { whyNoApi } from './api-clients.ts';
 import { whyNotTrusted } from './api-requests.ts';
@@ -36,9 +37,13 @@ function report(
 ): Finding | undefined {
   const which = health && FAILURES[health.level];
   if (!which) return undefined;
-  const reason = formatReason(health);
-  const text = `${which} to ${what} fail${reason ? `: ${reason}` : ''}.`;
-  return { text, place: health.subject, because, otherwise };
+  return {
+    text: `${which} to ${what} fail.`,
+    detail: formatReason(health),
+    place: health.subject,
+    because,
+    otherwise,
+  };
 }
 
 export function observeApi(world: World): Finding | undefined {
@@ -173,7 +178,7 @@ export function observeObject(world: World, object: KubeObject): Finding | undef
   );
   if (!state) return undefined;
   const { desired = 0, job, name, problem, ready } = state;
-  const [title, place] = [describeObject(object).replace('the', 'The'), `${kind}/${name}`];
+  const [title, place] = [capitalize(describeObject(object)), `${kind}/${name}`];
   if (problem) return { text: `${title} reports ${problem}.`, place, otherwise };
   if (!job && ready < desired)
     return { text: `${title} has ${ready} of ${desired} pods ready.`, place, otherwise };

@@ -19,7 +19,8 @@ export function whyOtherSchedulerIdle(world: World, pod: Pod, scheduler: string)
     const read = ({ spec }: Pick<Pod, 'spec'>): unknown => spec.schedulerName;
     const cause = blamePodField(world, pod, { name: `\`schedulerName: ${scheduler}\``, read });
     return {
-      text: `${text} Nothing here runs a scheduler of that name.`,
+      text,
+      remarks: ['Nothing here runs a scheduler of that name.'],
       topic: 'scheduler',
       causes: [cause],
     };

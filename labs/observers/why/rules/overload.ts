@@ -62,8 +62,9 @@ export function whyCongested(world: World): Finding | undefined {
   if (!load) return undefined;
   return {
     text: level
-      ? `The priority level ${level.name} has no free seats, so its requests queue or get a 429.`
-      : `The API server on ${busy!.host} has no CPU to spare, so requests are slow.`,
+      ? `The priority level ${level.name} has no free seats.`
+      : `The API server on ${busy!.host} has no CPU to spare.`,
+    effect: level ? 'its requests queue or get a 429' : 'requests are slow',
     topic: 'overload',
     evidence: level && [
       'kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels',

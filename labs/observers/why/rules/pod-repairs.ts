@@ -11,6 +11,7 @@ import {
 } from '../blame/objects.ts';
 import { findUnreadData } from '../blame/workloads.ts';
 import { present, type Finding } from '../finding.ts';
+import { withRemark, capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { triedBefore } from './repairs.ts';
 
@@ -51,12 +52,12 @@ export function withPendingUpdate(world: World, pod: Pod, finding: Finding): Fin
   const object = repaired ?? (isOwnFault ? findUnreadData(world, pod) : undefined);
   if (!object) return finding;
   const [state, next = finding.next] = findWait(world, pod, object);
-  const title = describeObject(object).replace('the', 'The');
+  const title = capitalize(describeObject(object));
   const mechanism = `${title} has changed since, but ${pod.metadata.name} ${state}.`;
   // An edit to something that isn't blamed may not be a repair, so it stays out of the summary.
   // A pause has its own link, which says what the repair is waiting for.
   const isKey = repaired && !(object.spec as { paused?: boolean } | undefined)?.paused;
-  return { ...finding, text: `${finding.text} ${mechanism}`, next, ...(isKey && { mechanism }) };
+  return { ...withRemark(finding, mechanism), next, ...(isKey && { mechanism }) };
 }
 
 function findWait(world: World, pod: Pod, object: KubeObject): [state: string, next?: string] {
@@ -108,7 +109,7 @@ export function whyNotResubmitted(
   if (!object) return undefined;
   const verb = !after ? 'deleted' : before ? 'changed' : 'created';
   const text =
-    `${describeObject(object).replace('the', 'The')} has been ${verb}, ` +
+    `${capitalize(describeObject(object))} has been ${verb}, ` +
     `but ${describeObject(creator)} is waiting for its controller’s back-off to end.`;
   return {
     text,

@@ -70,11 +70,13 @@ function findFailure(world: World, pod: Pod): Finding | undefined {
     const reality = shown.isRunning
       ? 'Its containers are still running'
       : 'Its containers aren’t running';
-    const text =
-      `${name} is on ${host.name}, which ` +
-      `${isUnreachable ? 'is NotReady' : 'has stopped reporting'}. ${reality}.`;
+    const statement = {
+      text: `${name} is on ${host.name}, which ${isUnreachable ? 'is NotReady' : 'has stopped reporting'}.`,
+      remarks: [`${reality}.`],
+      saysNotReady: Boolean(isUnreachable),
+    };
     if (shown.isReady || isUnreachable)
-      return { text, because: isUnreachable ? [isUnreachable] : silence };
+      return { ...statement, because: isUnreachable ? [isUnreachable] : silence };
   }
   const because = present([...silence, silence.length > 0 ? undefined : whyNoRuntime(world, host)]);
   if (because.length > 0 && !shown.isRunning) {
@@ -166,12 +168,16 @@ function whyNotStarted(world: World, pod: Pod): Finding {
   const init = whyInitializing(world, pod);
   if (init) return init;
   if (clause) {
-    const isExpected =
-      clause.endsWith('passed yet') && !isOverdue(world, lastProgressUs(world, pod));
-    return { text: `${name} isn’t ready: ${clause.replaceAll("'", '’')}.`, otherwise, isExpected };
+    const awaitsProbe =
+      shown.status === 'Running' &&
+      (pod.status?.containerStatuses ?? []).some(({ ready }) => !ready);
+    const isExpected = awaitsProbe && !isOverdue(world, lastProgressUs(world, pod));
+    // Commands print the same clause, with ASCII apostrophes.
+    const detail = clause.replaceAll("'", '’');
+    return { text: `${name} isn’t ready.`, detail, otherwise, isExpected };
   }
   if (isFinished(pod)) {
-    return { text: `${name} has failed: ${quote(shown.message ?? shown.status)}.`, otherwise };
+    return { text: `${name} has failed.`, detail: quote(shown.message ?? shown.status), otherwise };
   }
   if (isOverdue(world, lastProgressUs(world, pod))) {
     const sources = `the pod’s events and the kubelet’s log on ${shown.node}`;
@@ -249,9 +255,8 @@ function whyEvicted(world: World, pod: Pod): Finding {
   const host = world.host(nodeName);
   const message = pod.status?.message ?? '';
   return {
-    text:
-      `The kubelet on ${nodeName} evicted ${pod.metadata.name}: ` +
-      `${quote(message.split('. ')[0]!)}.`,
+    text: `The kubelet on ${nodeName} evicted ${pod.metadata.name}.`,
+    detail: quote(message.split('. ')[0]!),
     evidence: [`kubectl describe ${argumentsOf(pod)}`, 'Evicted'],
     because: [
       /memory/i.test(message)

@@ -1,10 +1,13 @@
 import type { ObservedHost } from '../../state/hosts.ts';
 import { listActions, listFaults } from '../blame/actions.ts';
 import { causeOf, latestOf, type Cause, type Finding } from '../finding.ts';
+import { aboutHost, type Statement } from '../statement.ts';
 import type { World } from '../world.ts';
 
-export const isRebooting = (world: World, host: ObservedHost): boolean =>
-  !host.machine.isOn && blamePower(world, host)?.did.startsWith('rebooted') === true;
+export function isRebooting(world: World, host: ObservedHost): boolean {
+  const last = listActions(world, host, 'power').at(-1);
+  return !host.machine.isOn && last?.what === 'reboot' && blamePower(world, host)?.origin === last;
+}
 
 export function whyOff(world: World, host: ObservedHost): Finding | undefined {
   const { machine, name } = host;
@@ -13,7 +16,7 @@ export function whyOff(world: World, host: ObservedHost): Finding | undefined {
     const cause = blamePower(world, host);
     const isBrief = isRebooting(world, host);
     return {
-      text: isBrief ? `${name} is rebooting.` : `${name} is powered off.`,
+      ...aboutPower(name, isBrief ? 'rebooting' : 'powered off'),
       place: name,
       topic: 'power',
       evidence: isBrief ? undefined : [`ping -c 1 -W 1 ${name}`, ' 0 received'],
@@ -55,5 +58,9 @@ export function blameBoot(world: World, host: ObservedHost): Cause | undefined {
 export function whyShuttingDown(world: World, host: ObservedHost): Finding | undefined {
   if (!host.machine.isOn || host.machine.systemd.shutdownKind === undefined) return undefined;
   const causes = [blameShutdown(world, host)];
-  return { text: `${host.name} is shutting down.`, place: host.name, topic: 'power', causes };
+  return { ...aboutPower(host.name, 'shutting down'), place: host.name, topic: 'power', causes };
+}
+
+function aboutPower(host: string, state: string): Statement {
+  return aboutHost(host, (hosts, areMany) => `${hosts} ${areMany ? 'are' : 'is'} ${state}.`);
 }

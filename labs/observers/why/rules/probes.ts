@@ -5,6 +5,7 @@ import type { ObservedHost } from '../../state/hosts.ts';
 import { argumentsOf } from '../blame/objects.ts';
 import { blameError } from '../blame/workloads.ts';
 import { excerptOf, formatCount, quote, type Finding } from '../finding.ts';
+import type { Statement } from '../statement.ts';
 import type { World } from '../world.ts';
 import { blameContainer, type Container, type Status } from './containers.ts';
 import { whyPodLacksApi } from './pod-clients.ts';
@@ -35,9 +36,10 @@ export function whyFailingLiveness(
   const isCurrent = world.kernel.nowUs - failedUs <= (periodSeconds + timeoutSeconds + 1) * SECOND;
   if (!isKilled && !(failedUs > startUs && isCurrent)) return undefined;
   const effect = restartCount > 0 ? 'keeps restarting it' : 'is stopping it';
-  const lead =
-    `The container ${name} of ${pod.metadata.name} fails its liveness probe` +
-    (isKilled || restartCount > 0 ? `, so the kubelet ${effect}` : '');
+  const lead = {
+    text: `The container ${name} of ${pod.metadata.name} fails its liveness probe.`,
+    effect: isKilled || restartCount > 0 ? `the kubelet ${effect}` : undefined,
+  };
   const grace = probe.terminationGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds;
   return {
     ...whyProbeFails(world, pod, name, 'liveness', lead),
@@ -59,9 +61,9 @@ export function whyUnready(
   const { name: podName } = pod.metadata;
   const isStartingUp = container.startupProbe && !started;
   const probe = container.readinessProbe && !isStartingUp ? 'readiness' : 'startup';
-  const lead = `${podName} fails its ${probe} probe, so it isn’t ready`;
+  const lead = { text: `${podName} fails its ${probe} probe.`, effect: 'it isn’t ready' };
   const starved = whyPodLacksApi(world, pod, host);
-  if (starved) return { text: `${lead}.`, topic: 'readiness', because: [starved] };
+  if (starved) return { ...lead, topic: 'readiness', because: [starved] };
   const hasFailed = world.events(pod).some(({ reason }) => reason === 'Unhealthy');
   return hasFailed ? whyProbeFails(world, pod, name, probe, lead) : undefined;
 }
@@ -71,7 +73,7 @@ export function whyProbeFails(
   pod: Pod,
   container: string,
   probe: 'liveness' | 'readiness' | 'startup',
-  lead: string,
+  lead: Statement,
 ): Finding {
   const failure = world
     .events(pod)
@@ -81,7 +83,11 @@ export function whyProbeFails(
     );
   const detail = failure?.message?.replace(/^\w+ probe failed: ?/, '') ?? '';
   const read = (one: Container): unknown => one[`${probe}Probe`];
-  const own = blameContainer(world, pod, container, `that ${probe} probe`, read, true);
+  const own = blameContainer(world, pod, container, {
+    name: `that ${probe} probe`,
+    read,
+    isSuspectOnly: true,
+  });
   // A probe that passed for a while isn't at fault: something has changed inside the container.
   const wasReady = pod.status?.conditions?.some(
     ({ lastTransitionTime, type }) =>
@@ -101,7 +107,8 @@ export function whyProbeFails(
       isExpected: true,
       recovery: recoveryOf(world, pod),
     }),
-    text: `${lead}${detail ? `: ${quote(detail)}` : ''}.`,
+    ...lead,
+    detail: detail && quote(detail),
     topic: probe === 'readiness' ? 'readiness' : 'liveness',
     evidence: failure && [`kubectl describe ${argumentsOf(pod)}`, excerptOf(detail)],
     because: [ignored],

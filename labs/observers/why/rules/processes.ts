@@ -14,6 +14,7 @@ import {
 } from '../blame/files.ts';
 import { causeOf, type Finding } from '../finding.ts';
 import { GOOD_RUN_US } from '../recording/change-log.ts';
+import { aboutHost, formatSentence, type Statement } from '../statement.ts';
 import type { World } from '../world.ts';
 import { blameReset } from './joins.ts';
 import { awaiting, isRecovering, RECOVERY_US } from './recovery.ts';
@@ -27,21 +28,36 @@ import { findWait, withPendingRepair } from './repairs.ts';
 import { whyNoContainers, whyRuntimeExited } from './runtime.ts';
 
 const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml';
+const CLOSING = 'is shutting down, and accepts no new connections';
 const ALWAYS_SERVICES = ['kubelet', 'containerd', 'haproxy', 'keepalived'];
-const TITLES: Partial<Record<string, string>> = {
-  'kube-apiserver': 'The API server',
-  'kube-scheduler': 'The scheduler',
-  'kube-controller-manager': 'The controller manager',
-  kubelet: 'The kubelet',
-  haproxy: 'HAProxy',
+/** The other components go by a name, without an article. */
+const NOUNS: Partial<Record<string, string>> = {
+  'kube-apiserver': 'API server',
+  'kube-scheduler': 'scheduler',
+  'kube-controller-manager': 'controller manager',
+  kubelet: 'kubelet',
 };
+
+function formatComponent(name: string, article: string): string {
+  if (NOUNS[name]) return `${article} ${NOUNS[name]}`;
+  return name === 'haproxy' ? 'HAProxy' : name;
+}
 
 /** Such as “The API server on cp-1”, to start a sentence. */
 export const titleOf = (host: ObservedHost, name: string): string =>
-  `${TITLES[name] ?? name} on ${host.name}`;
+  `${formatComponent(name, 'The')} on ${host.name}`;
 
 export const nameOf = (host: ObservedHost, name: string): string =>
-  titleOf(host, name).replace(/^The/, 'the');
+  `${formatComponent(name, 'the')} on ${host.name}`;
+
+/** @param predicate Such as “is stopped”. */
+export function aboutComponent(host: ObservedHost, name: string, predicate: string): Statement {
+  return aboutHost(
+    host.name,
+    (hosts, areMany) =>
+      `${formatComponent(name, areMany ? 'Each' : 'The')} on ${hosts} ${predicate}.`,
+  );
+}
 
 export function whyNotRunning(
   world: World,
@@ -77,8 +93,7 @@ function whyEtcdStopping(world: World, host: ObservedHost): Finding | undefined 
     causeOf(job, `${job?.what === 'restart' ? 'restarted' : 'stopped'} etcd on ${host.name}`) ??
     (files.isFile(path) ? undefined : blameMissing(world, host, path));
   if (!cause) return whyEtcdReplaced(world, host);
-  const text = `${titleOf(host, 'etcd')} is shutting down, and accepts no new connections.`;
-  return { text, place: `${host.name}/etcd`, causes: [cause] };
+  return { ...aboutComponent(host, 'etcd', CLOSING), place: `${host.name}/etcd`, causes: [cause] };
 }
 
 /** For a member that's shutting down although its manifest is still there. */
@@ -94,14 +109,14 @@ function whyEtcdReplaced(world: World, host: ObservedHost): Finding | undefined 
     ({ atUs, what }) => atUs >= startUs && /TERM|INT/.test(what),
   );
   if (!isEdited && !signal) return undefined;
-  const title = titleOf(host, 'etcd');
-  const text = isEdited
-    ? `${title} is shutting down, because the kubelet replaces a static pod whose manifest changes.`
-    : `${title} is shutting down, and accepts no new connections.`;
+  const statement = {
+    ...aboutComponent(host, 'etcd', isEdited ? 'is shutting down' : CLOSING),
+    reason: isEdited ? 'the kubelet replaces a static pod whose manifest changes' : undefined,
+  };
   const edit = edits.at(-1);
   return {
-    text,
-    mechanism: text,
+    ...statement,
+    mechanism: formatSentence(statement),
     place: `${host.name}/etcd`,
     causes: [
       isEdited
@@ -120,7 +135,8 @@ function whyFrozen(world: World, host: ObservedHost, name: string): Finding {
     ({ atUs, what }) => what !== 'SIGCONT' && atUs >= startedAtUs,
   );
   return {
-    text: `${titleOf(host, name)} is frozen. Its process exists, but doesn’t run.`,
+    ...aboutComponent(host, name, 'is frozen'),
+    remarks: ['Its process exists, but doesn’t run.'],
     evidence: [`ssh ${host.name} ps -o stat,comm -p ${pid}`, '\nT'],
     causes: [causeOf(stop, `froze ${name} on ${host.name}${clickOf(stop) ? '' : ' with SIGSTOP'}`)],
   };
@@ -128,7 +144,7 @@ function whyFrozen(world: World, host: ObservedHost, name: string): Finding {
 
 function whyAbsent(world: World, host: ObservedHost, name: string): Finding {
   return {
-    text: `${titleOf(host, name)} isn’t set up.`,
+    ...aboutComponent(host, name, 'isn’t set up'),
     causes: [blameReset(world, host)],
     otherwise: `Nothing has set it up on ${host.name} yet.`,
   };
@@ -137,7 +153,6 @@ function whyAbsent(world: World, host: ObservedHost, name: string): Finding {
 function whyUnitDown(world: World, host: ObservedHost, name: ComponentName): Finding {
   const { systemd } = host.machine;
   const unit = systemd.find(`${name}.service`)!;
-  const title = titleOf(host, name);
   const jobs = listActions(world, host, unit.name);
   const stop = firstOfLastRun(jobs, ({ what }) => what === 'stop');
   const hasRunSinceBoot = unit.lastRun !== undefined;
@@ -145,7 +160,7 @@ function whyUnitDown(world: World, host: ObservedHost, name: ComponentName): Fin
   if (stop && (hasRunSinceBoot || systemd.store.stateOf(unit.file) === 'enabled')) {
     if (stop.atUs >= (unit.times.inactiveExitUs ?? 0)) {
       return {
-        text: `${title} is stopped.`,
+        ...aboutComponent(host, name, 'is stopped'),
         evidence: [`ssh ${host.name} systemctl is-active ${name}`, unit.state],
         causes: [causeOf(stop, `stopped ${name} on ${host.name}`)],
       };
@@ -155,7 +170,8 @@ function whyUnitDown(world: World, host: ObservedHost, name: ComponentName): Fin
   if (!hasRunSinceBoot && systemd.store.stateOf(unit.file) === 'disabled') {
     const { origin } = blameMissing(world, host, link) ?? {};
     return {
-      text: `${title} is disabled, so systemd didn’t start it at the last boot.`,
+      ...aboutComponent(host, name, 'is disabled'),
+      effect: 'systemd didn’t start it at the last boot',
       evidence: [status, 'disabled'],
       causes: [causeOf(origin, `disabled ${name} on ${host.name}`)],
     };
@@ -163,7 +179,7 @@ function whyUnitDown(world: World, host: ObservedHost, name: ComponentName): Fin
   const links = world.changes.read('file').get(`${host.name}:${link}`) ?? [];
   const atBoot = links.findLast(({ atUs }) => atUs <= (host.machine.lostPowerUs ?? -1));
   if (!hasRunSinceBoot && atBoot?.what.before !== undefined) {
-    const text = `${title} was disabled at the last boot, and enabling it doesn’t start it.`;
+    const text = `${titleOf(host, name)} was disabled at the last boot, and enabling it doesn’t start it.`;
     const next = `It stays stopped until you run \`systemctl start ${name}\` on ${host.name}.`;
     const causes = [causeOf(atBoot, `disabled ${name} on ${host.name}`)];
     return { text, mechanism: text, causes, next };
@@ -173,7 +189,7 @@ function whyUnitDown(world: World, host: ObservedHost, name: ComponentName): Fin
     return awaiting(
       world,
       `${host.name}/${name}`,
-      `${title} is waiting for its host to finish booting.`,
+      aboutComponent(host, name, 'is waiting for its host to finish booting'),
     );
   const exited = name === 'containerd' ? whyRuntimeExited(world, host) : undefined;
   return whyRestarting(world, host, name) ?? exited ?? whyCrashing(world, host, name);
@@ -195,7 +211,7 @@ function whyNoUnit(world: World, host: ObservedHost, name: ComponentName): Findi
     : [causeOf(stop, `stopped ${name} on ${host.name}`), removal && describeFileChange(removal)];
   const reason = isPackage ? 'its package is no longer installed' : 'systemd has no unit for it';
   return {
-    text: `${titleOf(host, name)} is stopped, and ${reason}.`,
+    ...aboutComponent(host, name, `is stopped, and ${reason}`),
     evidence: [`ssh ${host.name} systemctl status ${name}`, 'could not be found'],
     causes,
     otherwise: `Look for \`${unit}\` in \`/etc/systemd/system\` and \`/usr/lib/systemd/system\`.`,
@@ -203,16 +219,16 @@ function whyNoUnit(world: World, host: ObservedHost, name: ComponentName): Findi
 }
 
 function whyPodDown(world: World, host: ObservedHost, name: ComponentName): Finding {
-  const title = titleOf(host, name);
   const path = manifestPath(name);
   const unread = name !== 'kube-proxy' && whyManifestUnread(world, host, name);
   if (unread) return unread;
   if (name !== 'kube-proxy' && !host.machine.files.isFile(path)) {
     const cause = blameMissing(world, host, path);
     const isDraining = world.component(host, name)?.problem === 'shutting down';
-    const reason = clickOf(cause?.origin) ? '' : ', because its static pod manifest is gone';
+    const reason = clickOf(cause?.origin) ? undefined : 'its static pod manifest is gone';
     return {
-      text: `${title} is ${isDraining ? 'shutting down' : 'stopped'}${reason}.`,
+      ...aboutComponent(host, name, isDraining ? 'is shutting down' : 'is stopped'),
+      reason,
       topic: 'manifests',
       evidence: [`ssh ${host.name} ls ${path}`, 'No such file'],
       causes: [cause],
@@ -221,10 +237,15 @@ function whyPodDown(world: World, host: ObservedHost, name: ComponentName): Find
   const [rejected] = whyRejected(world, host, `${name}-${host.name}`);
   if (rejected) return rejected;
   const because = host.process(name) ? [] : whyNoContainers(world, host);
-  if (isRecovering(because)) return { text: `${title} hasn’t started yet.`, because };
+  if (isRecovering(because))
+    return { ...aboutComponent(host, name, 'hasn’t started yet'), because };
   if (because.length > 0) {
     const causes = [blameSignal(world, host, name)];
-    return { text: `${title} has exited, and nothing restarts it.`, because, causes };
+    return {
+      ...aboutComponent(host, name, 'has exited, and nothing restarts it'),
+      because,
+      causes,
+    };
   }
   const restarting = whyRestarting(world, host, name) ?? whyProbesFail(world, host, name);
   if (restarting || name !== 'kube-proxy') return restarting ?? whyCrashing(world, host, name);
@@ -233,10 +254,10 @@ function whyPodDown(world: World, host: ObservedHost, name: ComponentName): Find
     .find((one) => one.spec.nodeName === host.name && world.podState(one).owner?.name === name);
   const failure = pod ? whyPodFails(world, pod) : whyNoProxyPod(world, host);
   if (pod && !failure && world.component(host, name)?.status === 'starting')
-    return awaiting(world, `${host.name}/${name}`, `${title} is starting.`);
+    return awaiting(world, `${host.name}/${name}`, aboutComponent(host, name, 'is starting'));
   const otherwise = 'Look at `kubectl describe daemonset kube-proxy -n kube-system`.';
   return {
-    text: `${title} isn’t running.`,
+    ...aboutComponent(host, name, 'isn’t running'),
     because: [failure],
     otherwise,
   };
@@ -254,7 +275,8 @@ function whyManifestUnread(world: World, host: ObservedHost, name: string): Find
   if (!edit || manifestPath(name) === `${folder}/${name}.yaml`) return undefined;
   const reason = folder ? `looks for static pods in \`${folder}\`` : 'has no `staticPodPath`';
   return {
-    text: `${titleOf(host, name)} is stopped, because the kubelet ${reason}.`,
+    ...aboutComponent(host, name, 'is stopped'),
+    reason: `the kubelet ${reason}`,
     topic: 'manifests',
     causes: [edit],
   };
@@ -280,9 +302,12 @@ function blameSignal(world: World, host: ObservedHost, name: ComponentName) {
 
 function whyRestarting(world: World, host: ObservedHost, name: ComponentName): Finding | undefined {
   const cause = blameSignal(world, host, name);
-  const text = `${titleOf(host, name)} was killed, and isn’t back yet.`;
   if (!cause || isSuperseded(world, host, name, cause.origin!.atUs)) return undefined;
-  return { text, causes: [cause], next: findWait(world, host, name).next };
+  return {
+    ...aboutComponent(host, name, 'was killed, and isn’t back yet'),
+    causes: [cause],
+    next: findWait(world, host, name).next,
+  };
 }
 
 /** Whether the kubelet has done more since a signal than wait to restart the same container. */

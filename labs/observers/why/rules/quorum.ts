@@ -10,12 +10,13 @@ import { blameLostData } from '../blame/etcd-data.ts';
 import { describeFileChange, listFileChanges } from '../blame/files.ts';
 import { describeObject } from '../blame/objects.ts';
 import { causeOf, present, type Cause, type Finding, type Findings } from '../finding.ts';
+import type { Statement } from '../statement.ts';
 import type { World } from '../world.ts';
 import { hostAt, resolve } from './addresses.ts';
 import { whyExpired } from './certificates.ts';
 import { whyFull, whySlowDisk } from './disks.ts';
 import { whyBlocked } from './network.ts';
-import { whyNotRunning } from './processes.ts';
+import { aboutComponent, titleOf, whyNotRunning } from './processes.ts';
 import { isRecovering } from './recovery.ts';
 import { whySeparate, whySplitOff } from './restores.ts';
 
@@ -28,11 +29,11 @@ const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 export function whyEtcdFails(world: World, host: ObservedHost): Finding | undefined {
   const down = whyNotRunning(world, host, 'etcd');
   if (!down) return whyMemberFails(world, host);
-  const text = describeLostQuorum(world);
+  const lack = describeLostQuorum(world);
   const members = world
     .hostsOf('etcd')
     .filter((one) => world.component(one, 'etcd')?.problem !== 'removed');
-  if (!text || !members.includes(host)) return down;
+  if (!lack || !members.includes(host)) return down;
   // The members that still run know which others they can't reach.
   const others = members.flatMap((one): Findings => {
     const lost = whyNotRunning(world, one, 'etcd');
@@ -43,7 +44,7 @@ export function whyEtcdFails(world: World, host: ObservedHost): Finding | undefi
   const election = others.find((one) => one?.recovery && one.topic === 'quorum');
   if (election && isRecovering([down])) return election;
   const because = underQuorum([...new Set([down, ...others])]);
-  return { text, mechanism: text, place: `${host.name}/etcd`, topic: 'quorum', because };
+  return { ...lack, ...asMechanism(lack), place: `${host.name}/etcd`, topic: 'quorum', because };
 }
 
 /** The quorum is what the summary should say, whatever each member is waiting for. */
@@ -51,10 +52,15 @@ const underQuorum = (findings: Findings): Finding[] =>
   present(findings).map((one) => ({ ...one, mechanism: undefined }));
 
 /** Uses the same numbers as the sentence under the diagram. A lone member is simply down. */
-function describeLostQuorum({ state: { etcd } }: World): string | undefined {
+function describeLostQuorum({ state: { etcd } }: World): Statement | undefined {
   const { available, hasQuorum, members, needed } = etcd;
   if (hasQuorum || members < 2) return undefined;
-  return `etcd has no quorum: it has ${available} of ${members} members, and needs ${needed}.`;
+  const detail = `it has ${available} of ${members} members, and needs ${needed}`;
+  return { text: 'etcd has no quorum.', detail };
+}
+
+function asMechanism(statement: Statement | undefined): Partial<Finding> {
+  return { mechanism: statement?.text, mechanismDetail: statement?.detail };
 }
 
 /** For a member whose process is running. */
@@ -88,17 +94,19 @@ function whyNoQuorum(world: World, host: ObservedHost, view: EtcdView): Finding 
   const election = isMajorityBack && whyElecting(world, host, missing.flat(), reached < needed);
   if (election) return election;
   const etcdctl = `ssh ${host.name} ${etcdctlOn(world.cluster.topology, host.machine)}`;
-  const title = `etcd on ${host.name}`;
   const count = `it reaches only ${reached} of the ${voters.length} members, counting itself`;
-  const alone =
-    `${title} is cut off from a quorum: ` +
-    `it reaches ${reached} of ${voters.length} members, and needs ${needed}.`;
+  const alone = {
+    text: `${titleOf(host, 'etcd')} is cut off from a quorum.`,
+    detail: `it reaches ${reached} of ${voters.length} members, and needs ${needed}`,
+  };
   return {
-    mechanism: describeLostQuorum(world) ?? (reached < needed ? alone : undefined),
-    text:
-      reached < needed
-        ? `${title} has no quorum: ${count}, and a majority is ${needed}.`
-        : `${title} has no leader at the moment.`,
+    ...asMechanism(describeLostQuorum(world) ?? (reached < needed ? alone : undefined)),
+    ...aboutComponent(
+      host,
+      'etcd',
+      reached < needed ? 'has no quorum' : 'has no leader at the moment',
+    ),
+    detail: reached < needed ? `${count}, and a majority is ${needed}` : undefined,
     place: `${host.name}/etcd`,
     topic: 'quorum',
     evidence:
@@ -219,7 +227,7 @@ export function whyMemberRefused(world: World, host: ObservedHost): Finding | un
     const conflict = isRemembered ? ', but its peers still list the member that had it' : '';
     const next = isRemembered ? `${title} can’t rejoin until its member is replaced.` : undefined;
     return {
-      text: `${title} has lost its data directory${conflict}.`,
+      ...aboutComponent(host, 'etcd', `has lost its data directory${conflict}`),
       place,
       evidence: witness && [`ssh ${witness.name} ${etcdctl} member list`, host.name],
       causes: [wiped],
@@ -243,9 +251,9 @@ function whyNoSpace(world: World, host: ObservedHost): Finding {
   const quotas = hosts.flatMap((one) => blameQuota(world, one));
   const etcdctl = etcdctlOn(world.cluster.topology, host.machine);
   return {
-    text:
-      'etcd’s database reached its quota, so a NOSPACE alarm makes it refuse writes. ' +
-      'Old revisions count too, until they’re compacted and the database is defragmented.',
+    text: 'etcd’s database reached its quota.',
+    effect: 'a NOSPACE alarm makes it refuse writes',
+    remarks: ['Old revisions count too, until they’re compacted and the database is defragmented.'],
     place: `${host.name}/etcd`,
     topic: 'quota',
     evidence: [`ssh ${host.name} ${etcdctl} alarm list`, 'NOSPACE'],

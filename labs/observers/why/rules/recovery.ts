@@ -4,6 +4,7 @@ import type { BalancerView } from '../../../cluster/balancer/index.ts';
 import { SECOND } from '../../../cluster/kernel/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { present, type Finding } from '../finding.ts';
+import { formatSentence, type Statement } from '../statement.ts';
 import type { World } from '../world.ts';
 import { isOverdue, stuck } from './overdue.ts';
 
@@ -14,16 +15,23 @@ export const RECOVERY_US = 20 * SECOND;
  * @param subject What was failing before the repair.
  * @param onsetUs When this state began, if back-offs can make it outlast a repair for long.
  */
-export function awaiting(world: World, subject: string, text: string, onsetUs = Infinity): Finding {
+export function awaiting(
+  world: World,
+  subject: string,
+  wait: string | Statement,
+  onsetUs = Infinity,
+): Finding {
+  const statement = typeof wait === 'string' ? { text: wait } : wait;
+  const mechanism = formatSentence(statement);
   if (isOverdue(world, Number.isFinite(onsetUs) ? onsetUs : 0)) {
     const [host, name] = subject.split('/');
     const log = name ? `the log of ${name} on ${host}` : 'the API servers’ logs';
-    return { text, mechanism: text, otherwise: stuck(log) };
+    return { ...statement, mechanism, otherwise: stuck(log) };
   }
   const sinceUs = Math.min(onsetUs, world.kernel.nowUs - RECOVERY_US);
   return {
-    text,
-    mechanism: text,
+    ...statement,
+    mechanism,
     recovery: { query: { subject }, sinceUs },
     otherwise: 'Ask again in a few seconds.',
   };

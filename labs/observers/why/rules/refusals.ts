@@ -10,6 +10,7 @@ import {
   keyOf,
 } from '../blame/objects.ts';
 import { latestOf, present, quote, type Finding } from '../finding.ts';
+import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { whyMissing } from './containers.ts';
 import { whyCordoned } from './nodes.ts';
@@ -54,7 +55,8 @@ function whyOverQuota(
   const quota = name && world.object(keyOf('ResourceQuota', metadata.namespace, name));
   if (!quota) return undefined;
   return {
-    text: `${describeObject(quota).replace('the', 'The')} doesn’t allow it: ${quote(detail)}.`,
+    text: `${capitalize(describeObject(quota))} doesn’t allow it.`,
+    detail: quote(detail),
     topic: 'admission',
     evidence: [`kubectl describe ${argumentsOf(quota)}`, 'Hard'],
     causes: [blameField(world, quota, { name: 'those limits', read: ({ spec }) => spec })],
@@ -113,7 +115,8 @@ function whyNamespaceCloses(world: World, message: string): Finding | undefined 
   if (!name) return undefined;
   const causes = [blameDeletion(world, keyOf('Namespace', undefined, name))];
   return {
-    text: `The namespace ${name} is being deleted, so it takes no new objects.`,
+    text: `The namespace ${name} is being deleted.`,
+    effect: 'it takes no new objects',
     topic: 'finalizers',
     causes,
   };
@@ -167,9 +170,8 @@ function describeBudget(world: World, budget: PodDisruptionBudget, pod: string):
     read: ({ spec }) => [spec?.minAvailable ?? null, spec?.maxUnavailable ?? null],
   });
   return {
-    text:
-      `${describeObject(budget).replace('the', 'The')} allows no disruption at present, ` +
-      `so ${pod} can’t be evicted.`,
+    text: `${capitalize(describeObject(budget))} allows no disruption at present.`,
+    effect: `${pod} can’t be evicted`,
     topic: 'budgets',
     evidence: [`kubectl get ${argumentsOf(budget)}`, 'ALLOWED DISRUPTIONS'],
     because,

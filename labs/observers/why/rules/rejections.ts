@@ -15,7 +15,8 @@ export function whyRejected(world: World, host: ObservedHost, podName?: string):
   return rejected
     .filter(({ name }) => name === (podName ?? name))
     .map((pod) => ({
-      text: `The kubelet on ${host.name} rejected the static pod ${pod.name}, because ${describe(pod)}.`,
+      text: `The kubelet on ${host.name} rejected the static pod ${pod.name}.`,
+      reason: describe(pod),
       topic: 'manifests',
       evidence: [`ssh ${host.name} journalctl -u kubelet | grep 'admission denied'`, pod.reason],
       causes: [blame(world, host, pod)],

@@ -9,6 +9,7 @@ import { matchFilesOf } from '../blame/configuration.ts';
 import { findRepair, listFileChanges, type FileCause, type FileChange } from '../blame/files.ts';
 import { isUnitFile } from '../blame/load-times.ts';
 import { causeOf, formatTime, latestOf, present, type Cause, type Finding } from '../finding.ts';
+import { withRemark } from '../statement.ts';
 import type { World } from '../world.ts';
 import { isOverdue, stuck } from './overdue.ts';
 import { nameOf, titleOf } from './processes.ts';
@@ -68,8 +69,9 @@ export function withPendingRepair(world: World, finding: Finding): Finding {
   const edits = present((finding.causes ?? []).map((one) => (one as FileCause | undefined)?.edit));
   const notes = edits.map((edit) => describeRepair(world, edit, finding.place));
   const [note] = notes;
-  if (!note || notes.includes(undefined) || finding.text.includes(note.mechanism)) return finding;
-  return { ...finding, ...note, text: `${finding.text} ${note.mechanism}` };
+  if (!note || notes.includes(undefined) || finding.remarks?.includes(note.mechanism))
+    return finding;
+  return { ...withRemark(finding, note.mechanism), ...note, mechanismDetail: undefined };
 }
 
 function describeRepair(

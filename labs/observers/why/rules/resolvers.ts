@@ -8,6 +8,7 @@ import { CONFIG_PATHS, loadTimeOf } from '../blame/load-times.ts';
 import { argumentsOf, blameField, keyOf } from '../blame/objects.ts';
 import { causeOf, latestOf, type Cause, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
+import { aboutComponent } from './processes.ts';
 
 export const DNS_KEY = keyOf('Service', 'kube-system', 'kube-dns');
 
@@ -116,9 +117,9 @@ export function whyKubeletBreaksDns(world: World, host: ObservedHost): Finding |
   const flaw = loaded && findFlaw(world, host, loaded, loadTimeOf(host, 'kubelet'));
   if (!flaw?.cause) return undefined;
   return {
-    text:
-      `The kubelet on ${host.name} gives new pods ${flaw.what}, so ${EFFECTS[flaw.setting]} ` +
-      `in them. That comes from its \`${flaw.setting}\`.`,
+    ...aboutComponent(host, 'kubelet', `gives new pods ${flaw.what}`),
+    effect: `${EFFECTS[flaw.setting]} in them`,
+    remarks: [`That comes from its \`${flaw.setting}\`.`],
     place: `${host.name}/kubelet`,
     topic: 'dns',
     causes: [flaw.cause],
@@ -156,9 +157,11 @@ export function whyWrongResolver(world: World, pod: Pod): Finding | undefined {
   const isFixed = loaded && findFlaw(world, host, loaded, Infinity)?.setting !== setting;
   const remove = `\`kubectl delete ${argumentsOf(pod)}\``;
   return {
-    text:
-      `${name} has ${what}, so ${EFFECTS[setting]} in it. It got that from \`${setting}\` of the ` +
-      `kubelet on ${host.name}${isFixed ? ', which has been corrected since' : ''}.`,
+    text: `${name} has ${what}.`,
+    effect: `${EFFECTS[setting]} in it`,
+    remarks: [
+      `It got that from \`${setting}\` of the kubelet on ${host.name}${isFixed ? ', which has been corrected since' : ''}.`,
+    ],
     place: isFixed ? `Pod/${name}` : `${host.name}/kubelet`,
     topic: 'dns',
     // Without its edit, a cause no longer says that the kubelet is waiting for a restart.

@@ -55,17 +55,18 @@ export function whyNoRoom(
   );
   const others = heavy.map(([, one]) => blameSize(world, one.pod, resource));
   const wanted = resource === 'pods' ? 'room for pods' : `unrequested ${nounOf(resource)}`;
-  const taken = heavy.map(([title]) => ` Most of what’s requested there is for ${title}.`).join('');
+  const taken = heavy.map(([title]) => `Most of what’s requested there is for ${title}.`);
   const old = fitsAlone ? findLargerPredecessor(world, pod, names, resource) : undefined;
   const rollout = old
-    ? ' The rollout’s old pods hold what it needs, and they stay until new ones are ready.'
-    : '';
+    ? 'The rollout’s old pods hold what it needs, and they stay until new ones are ready.'
+    : undefined;
   const own = blameSize(world, old ?? pod, resource, old && 'the old pods’');
   const limits = present(nodes.map((node) => blameMaxPods(world, node, resource, pod)));
   return {
     text:
       `${formatList(names)} ${names.length === 1 ? 'has' : 'have'} too little ${wanted} left ` +
-      `for it.${taken}${rollout}`,
+      `for it.`,
+    remarks: [...taken, rollout],
     place: names[0],
     topic: 'placement',
     evidence: [`kubectl describe node ${names[0]}`, 'Allocated resources'],

@@ -12,7 +12,9 @@ import {
   hasStartedEmpty,
 } from '../blame/etcd-data.ts';
 import { latestOf, present, type Cause, type Finding } from '../finding.ts';
+import { formatSentence } from '../statement.ts';
 import type { World } from '../world.ts';
+import { aboutComponent } from './processes.ts';
 import { withPendingRepair } from './repairs.ts';
 import { RESTART_ALL } from './stale-watches.ts';
 
@@ -23,7 +25,6 @@ export function whyEmpty(world: World, host: ObservedHost): Finding | undefined 
   const { flag, onHost } = dataDirectoryOf(world, host);
   const restored = findRestoredDirectory(world, host);
   const isUnused = restored && restored !== onHost;
-  const title = `etcd on ${host.name}`;
   const reason = onHost
     ? `it found no data in \`${onHost}\``
     : `no hostPath volume is mounted at its \`--data-dir\`${flag && `, \`${flag}\``}`;
@@ -33,10 +34,11 @@ export function whyEmpty(world: World, host: ObservedHost): Finding | undefined 
       ? `Set \`--data-dir\` to ${data}, and restart etcd.`
       : `In etcd’s manifest, set the data volume’s \`hostPath\` to ${data}, ` +
         'and make `--data-dir` the same as its `mountPath`.';
-  const mechanism = `${title} started empty, because ${reason}.`;
+  const statement = { ...aboutComponent(host, 'etcd', 'started empty'), reason };
   return withPendingRepair(world, {
-    text: mechanism + (isUnused ? ` The restored data is in \`${restored}\` on the host.` : ''),
-    mechanism,
+    ...statement,
+    remarks: isUnused ? [`The restored data is in \`${restored}\` on the host.`] : [],
+    mechanism: formatSentence(statement),
     place: `${host.name}/etcd`,
     topic: 'restores',
     causes: [lost],
@@ -60,9 +62,8 @@ export function whyOverwritten(world: World, host: ObservedHost): Finding | unde
   const cause = blameOverwrite(world, host);
   if (!cause) return undefined;
   return {
-    text:
-      `etcd on ${host.name} still runs on its old data, ` +
-      'because its data directory was replaced without stopping it.',
+    ...aboutComponent(host, 'etcd', 'still runs on its old data'),
+    reason: 'its data directory was replaced without stopping it',
     place: `${host.name}/etcd`,
     topic: 'restores',
     causes: [cause],
@@ -96,11 +97,12 @@ export function whySeparate(world: World, host: ObservedHost): Finding | undefin
   const causes = own ? [own] : present(hosts.map(blame));
   const etcdctl = etcdctlOn(world.cluster.topology, host.machine);
   const isRestore = hosts.some((one) => blameRestore(world, one));
-  const text = `etcd on ${host.name} belongs to another etcd cluster than its peers.`;
-  const detail = isRestore ? ' A restore always starts a new cluster, with its own members.' : '';
+  const statement = aboutComponent(host, 'etcd', 'belongs to another etcd cluster than its peers');
+  const remarks = isRestore ? ['A restore always starts a new cluster, with its own members.'] : [];
   return {
-    text: text + detail,
-    mechanism: text,
+    ...statement,
+    remarks,
+    mechanism: statement.text,
     place: `${host.name}/etcd`,
     topic: 'restores',
     evidence: isServing(world, host)

@@ -6,7 +6,7 @@ import { CONFIG_PATHS } from '../blame/load-times.ts';
 import { present, type Finding } from '../finding.ts';
 import { findFatal, readComponentLog } from '../logs.ts';
 import type { World } from '../world.ts';
-import { whyNotRunning } from './processes.ts';
+import { aboutComponent, whyNotRunning } from './processes.ts';
 import { findWait, withPendingRepair } from './repairs.ts';
 
 const CNI_FOLDER = '/etc/cni/net.d';
@@ -26,7 +26,8 @@ export function whyNoRuntime(world: World, host: ObservedHost): Finding | undefi
   const edit = blameFile(world, host, CONFIG_PATHS.containerd, isCriOff);
   if (!edit) return undefined;
   return withPendingRepair(world, {
-    text: `containerd on ${host.name} runs without its CRI plugin, so the kubelet can’t use it.`,
+    ...aboutComponent(host, 'containerd', 'runs without its CRI plugin'),
+    effect: 'the kubelet can’t use it',
     place: `${host.name}/containerd`,
     topic: 'runtime',
     evidence: [`ssh ${host.name} crictl ps`, 'unknown service'],
@@ -42,7 +43,8 @@ export function whyRuntimeExited(world: World, host: ObservedHost): Finding | un
     ({ after }) => after === undefined,
   );
   return {
-    text: `containerd on ${host.name} exited, because \`${CNI_FOLDER}\` was moved or deleted.`,
+    ...aboutComponent(host, 'containerd', 'exited'),
+    reason: `\`${CNI_FOLDER}\` was moved or deleted`,
     topic: 'cni',
     evidence: fatal.evidence,
     causes: [removal && describeFileChange(removal)],
@@ -83,9 +85,8 @@ export function whyNoPodNetwork(world: World, host: ObservedHost): Finding | und
     `The configuration is in \`${nested}\`, where containerd doesn’t look. ` +
       `Move its files up to \`${CNI_FOLDER}\`.`;
   return {
-    text:
-      `${host.name} has no usable CNI configuration in \`${CNI_FOLDER}\`, ` +
-      'so new pods get no network.',
+    text: `${host.name} has no usable CNI configuration in \`${CNI_FOLDER}\`.`,
+    effect: 'new pods get no network',
     place: `${host.name}/containerd`,
     topic: 'cni',
     evidence: [`ssh ${host.name} crictl info`, 'NetworkPluginNotReady'],

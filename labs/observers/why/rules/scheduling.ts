@@ -42,8 +42,13 @@ export function whyUnscheduled(world: World, pod: Pod): Finding {
       name: `the scheduling gate \`${gate.name}\``,
       read: ({ spec }: Spec) => spec.schedulingGates,
     };
-    const text = `${name} has a scheduling gate, so the scheduler leaves it alone.`;
-    return { text, topic: 'scheduler', evidence, causes: [blamePodField(world, pod, field)] };
+    return {
+      text: `${name} has a scheduling gate.`,
+      effect: 'the scheduler leaves it alone',
+      topic: 'scheduler',
+      evidence,
+      causes: [blamePodField(world, pod, field)],
+    };
   }
   if (awaitedScheduler && !rejections) {
     return { ...whyOtherSchedulerIdle(world, pod, awaitedScheduler), evidence };
@@ -72,8 +77,9 @@ export function whyUnscheduled(world: World, pod: Pod): Finding {
   return {
     text:
       unfit.length > 0
-        ? `${name} is Pending, because the scheduler finds no node that fits.${limit}`
+        ? `${name} is Pending, because the scheduler finds no node that fits.`
         : `${name} is Pending until its volumes are ready.`,
+    remarks: unfit.length > 0 ? [limit] : [],
     topic: 'placement',
     evidence:
       unfit.length > 0 || VOLUME.test(message)
@@ -89,7 +95,7 @@ function describeSelection(world: World, pod: Pod): string {
   const selected = nodes.filter((node) => matchesSelection(pod, node));
   if (selected.length === 0 || selected.length === nodes.length) return '';
   const names = formatList(selected.map(({ metadata }) => metadata.name!));
-  return ` Its node ${pod.spec.nodeSelector ? 'selector' : 'affinity'} allows only ${names}.`;
+  return `Its node ${pod.spec.nodeSelector ? 'selector' : 'affinity'} allows only ${names}.`;
 }
 
 function whyNoNodeFits(
@@ -162,7 +168,8 @@ function whyRejects(world: World, pod: Pod, node: Node, reason: string): Finding
   const causes = [blamePodField(world, pod, { name: 'that constraint', read })];
   return [
     {
-      text: `The pod’s own constraints rule out ${name}: ${quote(reason)}.`,
+      text: `The pod’s own constraints rule out ${name}.`,
+      detail: quote(reason),
       place: name,
       topic: 'placement',
       causes,
@@ -200,7 +207,7 @@ export function whyNoneSelected(
   const subject =
     nodes.length === 1 ? `${nodes[0]!.metadata.name} doesn’t match` : 'No node matches';
   return {
-    text: `${subject} ${wanted.replace('that', 'its')}.`,
+    text: `${subject} ${selector ? wanted : 'its node affinity'}.`,
     topic: 'placement',
     evidence: ['kubectl get nodes --show-labels', 'LABELS'],
     causes: later.length > 0 ? later : [own],

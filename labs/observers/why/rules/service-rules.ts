@@ -9,6 +9,7 @@ import { proxyRulesOn } from '../../state/services.ts';
 import { listActions } from '../blame/actions.ts';
 import { blameField, sourceOf, templateOf } from '../blame/objects.ts';
 import { causeOf, distinct, type Finding } from '../finding.ts';
+import { aboutHost } from '../statement.ts';
 import type { World } from '../world.ts';
 import { awaiting, RECOVERY_US } from './recovery.ts';
 import { whyNoAnswer } from './addresses.ts';
@@ -16,7 +17,7 @@ import { whyNoApi } from './api-clients.ts';
 import { whyApiServerFails } from './api-servers.ts';
 import { whyBlocked } from './network.ts';
 import { findNode } from './nodes.ts';
-import { titleOf, whyNotRunning } from './processes.ts';
+import { aboutComponent, whyNotRunning } from './processes.ts';
 import { matchesSelection, whyNoneSelected } from './scheduling.ts';
 import { stateOf, targetPortOf } from './services.ts';
 import { lastSwapUs, whyUnaware } from './stale-watches.ts';
@@ -40,8 +41,11 @@ export function whyProxyIdle(world: World, host: ObservedHost): Finding | undefi
   const down = whyNotRunning(world, host, 'kube-proxy');
   const because = down ? [] : whyNoApi(world, host, 'kube-proxy');
   if (because.length === 0) return down;
-  const text = `${titleOf(host, 'kube-proxy')} is running, but can’t watch the API.`;
-  return { text, place: `${host.name}/kube-proxy`, because };
+  return {
+    ...aboutComponent(host, 'kube-proxy', 'is running, but can’t watch the API'),
+    place: `${host.name}/kube-proxy`,
+    because,
+  };
 }
 
 /** A restore explains stale rules, unless a later outage or a pod's recent change does. */
@@ -81,7 +85,7 @@ export function whyStaleRules(
         `${host.name} is waiting for kube-proxy to sync its rules.`,
         findWatchOutage(world, host),
       )),
-    text: `The iptables rules for ${name} on ${host.name} ${state}.`,
+    ...aboutHost(host.name, (hosts) => `The iptables rules for ${name} on ${hosts} ${state}.`),
     place: `${host.name}/kube-proxy`,
     topic: 'rules',
     evidence: gone ? [`ssh ${host.name} iptables-save | grep ${name}`, gone] : undefined,

@@ -29,6 +29,7 @@ import {
   type Cause,
   type Finding,
 } from '../finding.ts';
+import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { askAgain } from './overdue.ts';
 import { whyNoController, whyPodsFail, whyWorkloadFails } from './controllers.ts';
@@ -79,7 +80,7 @@ export function whyServiceFails(
     const pods = service.spec.selector
       ? selectPods(world, service, { matchLabels: service.spec.selector })
       : [];
-    const title = describeObject(service).replace('the', 'The');
+    const title = capitalize(describeObject(service));
     const place = `Service/${name}`;
     const slices = `kubectl get endpointslices -n ${namespace} -l ${SERVICE_LABEL}=${name}`;
     if (
@@ -161,7 +162,8 @@ function whyNoEndpoints(world: World, service: Service, pods: readonly Pod[]): F
     ]);
   });
   const own = blameField(world, service, {
-    name: `the selector \`${wanted}\``,
+    name: 'the selector',
+    shown: `\`${wanted}\``,
     read: ({ spec }) => spec.selector,
   });
   return [
@@ -182,7 +184,7 @@ export function whyScaledToZero(world: World, workload: KubeObject): Finding | u
     (one.spec as { replicas?: number } | undefined)?.replicas;
   if (read(workload) !== 0) return undefined;
   return {
-    text: `${describeObject(workload).replace('the', 'The')} is scaled to zero.`,
+    text: `${capitalize(describeObject(workload))} is scaled to zero.`,
     place: `${workload.kind}/${workload.metadata.name}`,
     evidence: [`kubectl get ${argumentsOf(workload)}`, '0/0'],
     causes: [
@@ -211,7 +213,7 @@ function whyStaleEndpoints(
     !service.spec.selector || listed.toSorted().join() === [...new Set(ready)].sort().join();
   const because = isCurrent ? [] : whyNoController(world, 'endpointslice');
   const text = 'Its EndpointSlices don’t match its pods, because no controller updates them.';
-  return because.length > 0 ? { text, topic: 'controllers', because } : undefined;
+  return because.length > 0 ? { text, refersBack: true, topic: 'controllers', because } : undefined;
 }
 
 function targetOf({ spec }: Service, port?: number): number | string | undefined {
@@ -275,6 +277,7 @@ function whyNoDatagrams(
     });
     return {
       text: `It ${text}`,
+      refersBack: true,
       mechanism: `The Service ${service.metadata.name} ${text}`,
       place: `Service/${service.metadata.name}`,
       topic: 'services',
@@ -314,7 +317,8 @@ function whyPortClosed(
   const candidates = isStranger
     ? [
         blameField(world, service, {
-          name: `the selector ${labels}`,
+          name: 'the selector',
+          shown: labels,
           read: ({ spec }) => spec.selector,
         }),
         blamePodField(world, pod, {
@@ -329,12 +333,14 @@ function whyPortClosed(
           read: ({ spec }) => spec.containers.map(({ image }) => image),
         }),
         blameField(world, service, {
-          name: `the target port ${port}`,
+          name: 'the target port',
+          shown: `${port}`,
           read: (version) => targetOf(version, servicePort),
         }),
       ];
   return {
     text: `It ${isStranger ? 'also selects' : 'forwards to'} ${names}, where ${problem}.`,
+    refersBack: true,
     mechanism:
       `The Service ${service.metadata.name} leads ${closed.length < pods.length ? 'partly ' : ''}` +
       `to ${closed.length > 1 ? 'pods' : 'a pod'} where ${problem}.`,

@@ -13,7 +13,7 @@ import { blameSwap } from '../blame/etcd-data.ts';
 import { formatList, present, type Cause, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
 import { lastProgressUs } from './overdue.ts';
-import { titleOf } from './processes.ts';
+import { aboutComponent } from './processes.ts';
 import { hasJustStarted, RECOVERY_US } from './recovery.ts';
 
 export const WATCHERS = [
@@ -88,13 +88,18 @@ export function whyCacheStale(
   const caches = cachesOf(world, host);
   const isAhead = caches.some(({ revision }) => revision > store.revision);
   if (!isAhead && (isAheadOnly || !caches.some((cache) => differs(cache, store)))) return undefined;
-  const mechanism = `${titleOf(host, SERVER)} kept its watch cache while etcd’s data was replaced.`;
+  const statement = aboutComponent(
+    host,
+    SERVER,
+    'kept its watch cache while etcd’s data was replaced',
+  );
   const effect = isAhead
     ? 'The cache is at a later revision than etcd, so the watches that it serves get no changes.'
     : 'The cache differs from etcd, and the watches that it serves never got the difference.';
   return {
-    text: `${mechanism} ${effect}`,
-    mechanism,
+    ...statement,
+    remarks: [effect],
+    mechanism: statement.text,
     place: `${host.name}/${SERVER}`,
     topic: 'restores',
     causes,
@@ -177,10 +182,15 @@ export function describeStaleClient(
   effect: string,
 ): Finding {
   const clients = formatUnrestarted(world, host, name);
-  const mechanism = `${titleOf(host, name === 'coredns' ? 'CoreDNS' : name)} kept its cache while etcd’s data was replaced.`;
+  const statement = aboutComponent(
+    host,
+    name === 'coredns' ? 'CoreDNS' : name,
+    'kept its cache while etcd’s data was replaced',
+  );
   return {
-    text: `${mechanism} ${effect}`,
-    mechanism,
+    ...statement,
+    remarks: [effect],
+    mechanism: statement.text,
     place: name === 'coredns' ? host.name : `${host.name}/${name}`,
     topic: 'restores',
     causes,

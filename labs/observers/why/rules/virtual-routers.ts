@@ -4,6 +4,7 @@ import type { ObservedHost } from '../../state/hosts.ts';
 import { blameFile, readFileAt } from '../blame/files.ts';
 import { CONFIG_PATHS, loadTimeOf } from '../blame/load-times.ts';
 import { latestOf, type Finding } from '../finding.ts';
+import { withRemark } from '../statement.ts';
 import type { World } from '../world.ts';
 import { nameOf } from './processes.ts';
 import { awaiting, RECOVERY_US } from './recovery.ts';
@@ -76,6 +77,6 @@ export function whyAdvertsIgnored(world: World, one: ObservedHost, other: Observ
     if (!stale || noted !== finding) return [noted];
     const { next, state } = findWait(world, stale, NAME, CONFIG);
     const mechanism = `Both keepalived.conf files agree now, but ${nameOf(stale, NAME)} ${state}.`;
-    return [{ ...finding, text: `${finding.text} ${mechanism}`, mechanism, next }];
+    return [{ ...withRemark(finding, mechanism), mechanism, next }];
   });
 }

@@ -171,7 +171,8 @@ function whyNoConsumer(world: World, claim: PersistentVolumeClaim): Finding {
     read: ({ spec }: Pick<Pod, 'spec'>) => spec.nodeName,
   };
   const bypass = nodeName && {
-    text: `${user.metadata.name} names its own node, so the scheduler never binds its claims.`,
+    text: `${user.metadata.name} names its own node.`,
+    effect: 'the scheduler never binds its claims',
     causes: [blamePodField(world, user, field)],
   };
   return { text, because: [bypass || whyPodFails(world, user)] };

@@ -10,6 +10,7 @@ import {
   templateOf,
 } from '../blame/objects.ts';
 import { latestOf, quote, type Finding } from '../finding.ts';
+import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { blameTime } from './certificates.ts';
 import { whyServiceFails } from './services.ts';
@@ -55,9 +56,9 @@ export function whyWebhookRefuses(
   );
   const evidence = [`kubectl get ${argumentsOf(configuration)} -o yaml`, name!] as const;
   if (verb === 'admission') {
-    const text = `The admission webhook ${name} denies it: ${quote(detail)}.`;
     return {
-      text,
+      text: `The admission webhook ${name} denies it.`,
+      detail: quote(detail),
       topic: 'webhooks',
       evidence,
       causes: [scope ?? blameCreation(world, configuration)],
@@ -73,13 +74,14 @@ export function whyWebhookRefuses(
   if (expiry) {
     const happened = `the certificate of the webhook ${name} expired`;
     const causes = [blameTime(world, parseTimestamp(expiry) ?? 0, happened)];
-    return { ...found, text: `${lead}. Its certificate has expired.`, causes };
+    return { ...found, text: `${lead}.`, remarks: ['Its certificate has expired.'], causes };
   }
   const { service } = hookOf(configuration)!.clientConfig;
   if (/x509|tls:/.test(detail) || !service) {
     return {
       ...found,
-      text: `${lead}: ${quote(detail)}.`,
+      text: `${lead}.`,
+      detail: quote(detail),
       causes: [blame('that `clientConfig`', 'clientConfig')],
     };
   }
@@ -110,7 +112,7 @@ function whyBackendFails(
   if (service) return whyServiceFails(world, service);
   return {
     text:
-      `${describeObject(user).replace('the', 'The')} points to the Service ${name} in ` +
+      `${capitalize(describeObject(user))} points to the Service ${name} in ` +
       `${namespace}, which doesn’t exist.`,
     evidence: [`kubectl get service ${name} -n ${namespace}`, 'NotFound'],
     causes: [
@@ -128,16 +130,18 @@ export function whyApisUnavailable(world: World, only?: string): Finding[] {
   const names = new Set(
     views.filter(({ state }) => state === 'unavailable').map(({ name }) => name),
   );
-  return [...names].filter((name) => name === (only ?? name)).map((name) => {
-    const apiService = world.object<ApiService>(keyOf('APIService', undefined, name));
-    return {
-      text: `The aggregated API ${name} is unavailable.`,
-      topic: 'aggregation',
-      evidence: [`kubectl get apiservice ${name}`, 'False'],
-      because: [
-        apiService?.spec.service && whyBackendFails(world, apiService, apiService.spec.service),
-      ],
-      otherwise: `Read \`kubectl describe apiservice ${name}\`.`,
-    };
-  });
+  return [...names]
+    .filter((name) => name === (only ?? name))
+    .map((name) => {
+      const apiService = world.object<ApiService>(keyOf('APIService', undefined, name));
+      return {
+        text: `The aggregated API ${name} is unavailable.`,
+        topic: 'aggregation',
+        evidence: [`kubectl get apiservice ${name}`, 'False'],
+        because: [
+          apiService?.spec.service && whyBackendFails(world, apiService, apiService.spec.service),
+        ],
+        otherwise: `Read \`kubectl describe apiservice ${name}\`.`,
+      };
+    });
 }

@@ -4,6 +4,7 @@ import { formatList, present, type Finding } from '../finding.ts';
 import { whyCannotLead, whyNoLeader } from '../rules/leases.ts';
 import { whyBackendFails } from '../rules/load-balancers.ts';
 import { whyNotRunning } from '../rules/processes.ts';
+import { formatSentence } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { describeQuorum, describeStorage } from './etcd.ts';
@@ -37,7 +38,7 @@ export function whyApiWorks(world: World): Inquiry {
         ? `${count} of ${world.hostsOf('kube-apiserver').length} API servers`
         : 'kubectl’s API server';
   const holder = virtualIp ? `${path.balancer!.name} holds the virtual IP, ` : '';
-  const { hosts, text } = findVitalHosts(
+  const { hosts, format } = findVitalHosts(
     world,
     (lost) => findApiPath(world, lost).servers.length > 0,
   );
@@ -46,7 +47,8 @@ export function whyApiWorks(world: World): Inquiry {
     summary: `${holder}etcd ${etcd}, and ${servers} can read and write.`,
     findings,
     healthy: '',
-    wouldStop: { hosts, text: text + describeUnchecked(world, path) },
+    survivor: 'the API',
+    wouldStop: { hosts, format: (subject) => format(subject) + describeUnchecked(world, path) },
   };
 }
 
@@ -70,7 +72,8 @@ function describeVirtualIp(world: World, { balancer }: ApiPath): Finding | undef
   const [fault] = present(faults);
   const holder = `${balancer.name} holds the virtual IP ${address}, which clients connect to.`;
   return {
-    text: fault ? `${fault.text} ${holder}` : holder,
+    text: fault ? formatSentence(fault) : holder,
+    remarks: fault ? [...(fault.remarks ?? []), holder] : [],
     place: `${balancer.name}/keepalived`,
     topic: 'virtualIp',
     evidence: [`ssh ${balancer.name} ip -br address`, address],

@@ -9,24 +9,25 @@ import { whyCannotLead, whyNoLeader } from '../rules/leases.ts';
 import { canReportPods, whyKubeletSilent, whyNoHeartbeats } from '../rules/nodes.ts';
 import { whyProxyIdle } from '../rules/service-rules.ts';
 import { stateOf } from '../rules/services.ts';
-import type { Inquiry } from '../subjects.ts';
+import { capitalize } from '../statement.ts';
+import type { WouldStop } from '../subjects.ts';
 import type { World } from '../world.ts';
-import { findVitalHosts, formatHosts, NO_VITAL_HOST } from './inquiries.ts';
+import { findVitalHosts, formatHosts, formatNoVitalHost } from './inquiries.ts';
 import { findApiPath } from './paths.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 /** The default of `--node-monitor-grace-period`. */
 const GRACE_SECONDS = 50;
-const ENDING =
-  'It needs no further failure. Unless heartbeats resume, its pods are about to be marked not ' +
-  'ready, and taken out of the Service.';
+
+const formatEnding = (subject = 'it'): string =>
+  `${capitalize(subject)} needs no further failure. Unless heartbeats resume, its pods are about to be marked not ready, and taken out of the Service.`;
 
 /** @param app Has only the pods that serve, which run on `nodes`. */
 export function findWhatStopsApp(
   world: World,
   { pods, service }: App,
   nodes: readonly ObservedHost[],
-): Inquiry['wouldStop'] {
+): WouldStop {
   const updatesEndpoints = (lost: ObservedHost): boolean =>
     keeps(world, 'kube-controller-manager', lost);
   // A node without heartbeats is about to have its pods taken out of the Service. But a kubelet
@@ -41,8 +42,8 @@ export function findWhatStopsApp(
   );
   const isEnding =
     service && lasting.length === 0 && whyNoLeader(world, 'kube-controller-manager').length === 0;
-  if (isEnding) return { hosts: [], text: ENDING };
-  const { hosts, text } = findVitalHosts(world, (lost) =>
+  if (isEnding) return { hosts: [], format: formatEnding };
+  const { hosts, format } = findVitalHosts(world, (lost) =>
     (service && lasting.length > 0 && updatesEndpoints(lost) ? lasting : nodes).some(
       (node) => node !== lost,
     ),
@@ -55,10 +56,14 @@ export function findWhatStopsApp(
     const condition = silent
       ? ` Unless heartbeats from ${silent} resume, the Service is about to lose the pods there.`
       : '';
-    return { hosts, text: `${text}${condition} ${describeRecovery(world, pod, vital)}` };
+    const recovery = describeRecovery(world, pod, vital);
+    return { hosts, format: (subject) => `${format(subject)}${condition} ${recovery}` };
   }
-  const lead = `${NO_VITAL_HOST}.`;
-  if (!service) return { hosts, text: `${lead} The pods on the other nodes would keep running.` };
+  const survive = (rest: string): WouldStop => ({
+    hosts,
+    format: (subject) => `${formatNoVitalHost(subject)}. ${rest}`,
+  });
+  if (!service) return survive('The pods on the other nodes would keep running.');
   // Every node's rules lead to the pods, so one stale kube-proxy is enough.
   const hasRules = ({ machine, name }: ObservedHost): boolean =>
     machine.isOn && name in stateOf(world, service).rules;
@@ -69,7 +74,7 @@ export function findWhatStopsApp(
     ? 'Requests to a lost node’s pods would fail until it’s marked NotReady.'
     : 'But a lost node’s pods could stay in the Service’s rules, ' +
       'so some requests would keep failing.';
-  return { hosts, text: `${lead} ${rest}` };
+  return survive(rest);
 }
 
 function keeps(

@@ -1,5 +1,7 @@
 /* Why an app serves requests, with or without the control plane. */
 import { SERVICE_LABEL, type KubeObject, type Service } from '../../../cluster/api/index.ts';
+import { isFailing } from '../../account/verdict.ts';
+import { formatAppName } from '../../account/wording.ts';
 import { serviceOf, type App } from '../../health/choose-app.ts';
 import type { Health, ServiceHealth } from '../../health/health-shape.ts';
 import { UNKNOWN } from '../../health/outcome.ts';
@@ -12,19 +14,11 @@ import { whyNoHeartbeats } from '../rules/nodes.ts';
 import { whyPodFails } from '../rules/pods.ts';
 import { whyProxyIdle } from '../rules/service-rules.ts';
 import { selectPods, stateOf } from '../rules/services.ts';
+import { capitalize } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { findWhatStopsApp } from './app-losses.ts';
-import {
-  capitalize,
-  causesOf,
-  findingsOf,
-  findMainApp,
-  formatApp,
-  formatHosts,
-  isFailing,
-  spell,
-} from './inquiries.ts';
+import { causesOf, findingsOf, findMainApp, formatHosts, spell } from './inquiries.ts';
 import { findApiOutage } from './outages.ts';
 
 export function findApp(world: World, object: KubeObject): App | undefined {
@@ -83,7 +77,7 @@ export function whyAppWorks(world: World, app: App, health: Health): Inquiry | u
     isFailing(health.api) ? undefined : describeSilentNodes(world, nodes),
   ]);
   const still = isFailing(health.api) || causesOf(findings).length > 0 ? 'still ' : '';
-  const title = app.object.kind === 'Pod' ? name : formatApp(name);
+  const title = app.object.kind === 'Pod' ? name : `the ${formatAppName(name)}`;
   const them = pods[1] ? 'them' : 'it';
   const how = service
     ? `, and the nodes’ Service rules send requests to ${them}`
@@ -93,6 +87,7 @@ export function whyAppWorks(world: World, app: App, health: Health): Inquiry | u
     summary: `${running}${how}${isFailing(health.api) ? ' without the API' : ''}.`,
     findings,
     healthy: '',
+    survivor: title,
     wouldStop: findWhatStopsApp(world, { ...app, pods }, nodes),
   };
 }

@@ -1,7 +1,9 @@
 /* `why cluster`: an outage, or else whatever is failing, or else why the cluster works. */
+import { isFailing } from '../../account/verdict.ts';
 import type { Health } from '../../health/health-shape.ts';
 import { formatList, present, type Finding } from '../finding.ts';
-import type { Inquiry } from '../subjects.ts';
+import { withRemark, formatClause, formatStatement, capitalize, lowerFirst } from '../statement.ts';
+import type { Inquiry, WouldStop } from '../subjects.ts';
 import { NOT_ALONE } from '../summary.ts';
 import type { World } from '../world.ts';
 import { whyApiWorks } from './api.ts';
@@ -9,15 +11,12 @@ import { whyAppWorks } from './app.ts';
 import { listConcerns, listVitalConcerns, type Concern } from './concerns.ts';
 import { whyEtcdWorks } from './etcd.ts';
 import {
-  capitalize,
   causesOf,
-  clauseOf,
   failure,
   findingsOf,
   findMainApp,
   isCovered,
   isEtcdLab,
-  isFailing,
   withoutRepeats,
 } from './inquiries.ts';
 import { findApiOutage, findAppOutage, findEtcdOutage } from './outages.ts';
@@ -88,7 +87,7 @@ function merge([first, ...others]: readonly Inquiry[]): Inquiry {
   const isSeparate = (one: Finding): boolean =>
     one.topic !== 'network' && !causesOf([one]).some(({ did }) => blamed.includes(did));
   const marked = more.map((one) =>
-    isSeparate(one) ? { ...one, text: `${one.text} That’s a separate problem.` } : one,
+    isSeparate(one) ? { ...withRemark(one, 'That’s a separate problem.'), isSeparate: true } : one,
   );
   const summary = first?.summary && first.summary + (more.some(isSeparate) ? NOT_ALONE : '');
   return { ...first!, summary, findings: [...own, ...marked] };
@@ -102,22 +101,9 @@ function whyClusterWorks(world: World, health: Health, concerns: readonly Concer
   return (app && whyAppWorks(world, app, health)) ?? whyApiWorks(world);
 }
 
-const subjectOf = ({ question }: Inquiry): string =>
-  /^Why does (.+?) (?:still )?work/.exec(question)?.[1] ?? '';
-
 /** Under a question about the cluster, “it” would no longer mean the API or the app. */
-function nameSubject(inquiry: Inquiry): Inquiry['wouldStop'] {
-  const { wouldStop } = inquiry;
-  const subject = subjectOf(inquiry);
-  return (
-    wouldStop && {
-      ...wouldStop,
-      text: wouldStop.text
-        .replace('would stop it', `would stop ${subject}`)
-        .replace(/^(The loss of .*?)\./, `$1 would stop ${subject}.`)
-        .replace(/^It\b/, capitalize(subject)),
-    }
-  );
+function nameSubject({ survivor, wouldStop }: Inquiry): WouldStop {
+  return { hosts: wouldStop!.hosts, format: () => wouldStop!.format(survivor) };
 }
 
 function describeHealthy(inquiry: Inquiry): Inquiry {
@@ -136,7 +122,7 @@ function formatCordoned(findings: readonly Finding[]): string {
 
 /** The budget is the cause of something that failed, and not a fault that the cluster survives. */
 function describeDrains(drains: readonly Finding[]): Inquiry {
-  const summary = `${formatCordoned(drains)}, but the drain is blocked. ${drains[0]!.text}`;
+  const summary = `${formatCordoned(drains)}, but the drain is blocked. ${formatStatement(drains[0]!)}`;
   return failure('Why is the drain blocked?', drains, summary);
 }
 
@@ -160,12 +146,13 @@ function addSurvived(inquiry: Inquiry, concerns: readonly Concern[]): Inquiry {
   const told = inquiry.findings.filter((one) => one?.topic !== 'leases');
   const untold = faults.filter((fault) => !isCovered([fault], told));
   const links = untold.map((one): Finding => ({ ...one, because: [], causes: causesOf([one]) }));
-  const subject = subjectOf(inquiry);
+  const subject = inquiry.survivor!;
+  const fault = lowerFirst(formatClause({ text: first.text }));
   return {
     ...inquiry,
     question: `Why does ${subject} still work?`,
     summary: untold.includes(first)
-      ? `${subject.replace(/^the/, 'The')} still works, although ${clauseOf(first)}.`
+      ? `${subject === 'etcd' ? subject : capitalize(subject)} still works, although ${fault}.`
       : inquiry.summary,
     findings: [...inquiry.findings, ...links],
   };

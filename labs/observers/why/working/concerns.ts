@@ -11,6 +11,7 @@ import { whyKubeletSilent } from '../rules/nodes.ts';
 import { whyOff } from '../rules/power.ts';
 import { whyWrongResolver } from '../rules/resolvers.ts';
 import { whyApisUnavailable } from '../rules/webhooks.ts';
+import { formatStatement } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { ELECTED } from './api.ts';
@@ -33,7 +34,7 @@ function rate(effect: Concern['effect'], inquiry: Inquiry | undefined): Concern[
 }
 
 const about = (finding: Finding | undefined): Inquiry =>
-  failure(QUESTION, [finding], finding?.text);
+  failure(QUESTION, [finding], finding && formatStatement(finding));
 
 const isLive = ({ isFinished, isOrphan, status }: PodState): boolean =>
   !isFinished && !isOrphan && status !== 'Terminating';
@@ -150,8 +151,9 @@ function leadsTo(findings: readonly Finding[], known: readonly Finding[]): boole
   return (
     findings.length > 0 &&
     findings.every(
-      ({ because = [], text }) =>
-        known.some((one) => one.text === text) || leadsTo(present(because), known),
+      (finding) =>
+        known.map(formatStatement).includes(formatStatement(finding)) ||
+        leadsTo(present(finding.because ?? []), known),
     )
   );
 }

@@ -17,21 +17,20 @@ export function whyEtcdWorks(world: World): Inquiry {
   const quorum = findQuorum(world)!;
   const { members, voters } = quorum;
   const still = members.length < voters ? 'still ' : '';
+  const count = voters === 1 ? 'its one member' : `${members.length} of ${voters} members`;
   const isReachable = ({ machine }: ObservedHost): boolean =>
     !isEtcdLab(world) ||
     reachability(world.workstation.machine, machine, CLIENT_PORT) !== 'blocked';
   return {
     question: `Why does etcd ${still}work?`,
-    summary: `etcd ${still}has a quorum, with ${members.length} of ${voters} members.`.replace(
-      '1 of 1 members',
-      'its one member',
-    ),
+    summary: `etcd ${still}has a quorum, with ${count}.`,
     findings: [
       describeQuorum(world, quorum),
       describeLeader(world, quorum),
       describeClients(world, quorum),
     ],
     healthy: '',
+    survivor: 'etcd',
     wouldStop: findVitalHosts(
       world,
       (lost) => findQuorum(world, lost)?.members.some(isReachable) ?? false,

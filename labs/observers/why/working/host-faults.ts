@@ -41,9 +41,13 @@ export function* listHostFaults(world: World): Generator<HostFault> {
     const full = whyFull(world, host);
     if (full) yield { finding: full, isTolerated: false };
     else if (disk) {
-      const text = `The disk on ${name} is slow: each fsync takes ${disk.syncMs} ms.`;
       yield {
-        finding: { text, place: name, causes: whySlowDisk(world, host)?.causes },
+        finding: {
+          text: `The disk on ${name} is slow.`,
+          detail: `each fsync takes ${disk.syncMs} ms`,
+          place: name,
+          causes: whySlowDisk(world, host)?.causes,
+        },
         isTolerated: true,
       };
     }

@@ -10,14 +10,16 @@
  *
  * Left out: what an app itself calls, such as a database, and whether the survivors have capacity.
  */
+import { isFailing } from '../../account/verdict.ts';
 import type { App } from '../../health/choose-app.ts';
 import { checkEtcdLab } from '../../health/etcd.ts';
 import type { Health } from '../../health/health-shape.ts';
 import type { StateReader } from '../../state/index.ts';
 import { describeObject } from '../blame/objects.ts';
-import { capitalize, present } from '../finding.ts';
+import { present } from '../finding.ts';
 import { describeHold } from '../rules/holds.ts';
 import { findAutoscaler, whyNotScaling } from '../rules/metrics.ts';
+import { capitalize } from '../statement.ts';
 import { inquire, type Inquiry } from '../subjects.ts';
 import type { WhyQuery } from '../why-shape.ts';
 import type { World } from '../world.ts';
@@ -25,7 +27,7 @@ import { whyApiWorks } from './api.ts';
 import { checkApp, findApp, whyAppWorks } from './app.ts';
 import { askAboutCluster } from './cluster.ts';
 import { whyEtcdWorks } from './etcd.ts';
-import { failure, isEtcdLab, isFailing } from './inquiries.ts';
+import { failure, isEtcdLab } from './inquiries.ts';
 import { findApiOutage, findEtcdOutage, whyAppFails } from './outages.ts';
 import { findBadRestore, findStaleWatches } from './restores.ts';
 

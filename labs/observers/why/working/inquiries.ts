@@ -1,29 +1,21 @@
 /* Borrows the rules' findings for a broader question, and has the wording that answers share. */
 import { chooseApp, type App } from '../../health/choose-app.ts';
-import type { ServiceHealth } from '../../health/health-shape.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { formatList, present, type Cause, type Finding, type Findings } from '../finding.ts';
-import { inquire, type Inquiry } from '../subjects.ts';
+import { inquire, type Inquiry, type WouldStop } from '../subjects.ts';
 import type { World } from '../world.ts';
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-export const NO_VITAL_HOST = 'No single host failure would stop it';
+export const formatNoVitalHost = (subject = 'it'): string =>
+  `No single host failure would stop ${subject}`;
 
 export const spell = (count: number): string => NUMBERS[count] ?? `${count}`;
-
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 export const formatHosts = (hosts: readonly { readonly name: string }[]): string =>
   formatList([...new Set(hosts.map(({ name }) => name))]);
 
-export const formatApp = (name: string): string =>
-  name === 'shop' ? 'the shop' : `the ${name} app`;
-
 export const isEtcdLab = ({ cluster }: World): boolean => cluster.topology.profile === 'etcd';
-
-export const isFailing = (service: ServiceHealth | undefined): boolean =>
-  ['partial', 'read-only', 'down'].includes(service?.level ?? '');
 
 /** The app that the health observer follows. */
 export function findMainApp({ kernel, sources }: World): App | undefined {
@@ -68,23 +60,18 @@ export function withoutRepeats(findings: Findings): Finding[] {
   return kept;
 }
 
-/** The first sentence of a finding, up to its reason or consequence, to go inside another. */
-export function clauseOf({ text }: Finding): string {
-  const [clause = ''] = text.split(/\.(?: |$)|: |, (?:so|because) /);
-  return clause.replace(/^(The|An?|No|Each|Packets|Pods) /, (word) => word.toLowerCase());
-}
-
-export function findVitalHosts(
-  world: World,
-  survives: (lost: ObservedHost) => boolean,
-): NonNullable<Inquiry['wouldStop']> {
+export function findVitalHosts(world: World, survives: (lost: ObservedHost) => boolean): WouldStop {
   const vital = world.sources.hosts
     .filter((host) => host.machine.isOn && host.role !== 'workstation' && !survives(host))
     .sort((a, b) => Number(a.role === 'balancer') - Number(b.role === 'balancer'));
   const hosts = vital.map(({ name }) => name);
-  const names = formatList(hosts.map((name) => (name === 'lb' ? 'the load balancer' : name)));
-  const text = names
-    ? `The loss of ${names.replace(' and ', ' or ')}.`
-    : `${NO_VITAL_HOST}, though some requests may fail during the failover.`;
-  return { hosts, text };
+  const names = formatList(
+    hosts.map((name) => (name === 'lb' ? 'the load balancer' : name)),
+    'or',
+  );
+  const format = (subject?: string): string =>
+    names
+      ? `The loss of ${names}${subject ? ` would stop ${subject}` : ''}.`
+      : `${formatNoVitalHost(subject)}, though some requests may fail during the failover.`;
+  return { hosts, format };
 }

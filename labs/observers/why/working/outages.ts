@@ -1,76 +1,70 @@
 /* Failures of the API, etcd and the app, in the words of the sentence under the diagram. */
-import { isEtcdObstacle } from '../../account/verdict.ts';
-import { formatReason } from '../../account/wording.ts';
+import { isEtcdObstacle, isFailing } from '../../account/verdict.ts';
+import { formatApiState, formatAppFailure, formatAppName, formatEtcdState, formatReason, formatServer } from '../../account/wording.ts';
 import type { App } from '../../health/choose-app.ts';
 import { checkEtcdLab, CLIENT_PORT, EtcdMembers } from '../../health/etcd.ts';
-import type { Health, HealthLevel, ServiceHealth } from '../../health/health-shape.ts';
+import type { Health, ServiceHealth } from '../../health/health-shape.ts';
 import { combine } from '../../health/outcome.ts';
 import { present, type Finding, type Findings } from '../finding.ts';
 import { whyNoApi } from '../rules/api-clients.ts';
 import { whyExpired } from '../rules/certificates.ts';
+import { STARTUPS } from '../rules/crashes.ts';
 import { whySlowDisk } from '../rules/disks.ts';
 import { whyCallFails } from '../rules/dns.ts';
 import { whyBlocked } from '../rules/network.ts';
 import { whyServiceLost } from '../rules/observed.ts';
 import { whyEtcdFails } from '../rules/quorum.ts';
 import { isRecovering } from '../rules/recovery.ts';
+import { formatSentence } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { whyLinksFail } from './host-faults.ts';
-import {
-  ask,
-  capitalize,
-  failure,
-  findingsOf,
-  findMainApp,
-  formatApp,
-  isCovered,
-  isEtcdLab,
-  isFailing,
-  withoutRepeats,
-} from './inquiries.ts';
+import { ask, failure, findingsOf, findMainApp, isCovered, isEtcdLab, withoutRepeats } from './inquiries.ts';
 import { findApiPath, findClient, findQuorum, type Quorum } from './paths.ts';
 import { whyUnbuilt } from './unbuilt.ts';
 
-type Wording = readonly [question: string, state: string];
+function askAboutApiState(api: ServiceHealth): string {
+  if (api.isElecting) return 'Why is the API paused?';
+  if (api.level === 'partial') return 'Why do some API requests fail?';
+  if (api.level === 'read-only') return 'Why is the API read-only?';
+  return api.isClientFault ? 'Why do your API requests fail?' : 'Why is the API down?';
+}
 
-const API: Partial<Record<HealthLevel, Wording>> = {
-  partial: ['Why do some API requests fail?', 'Some API requests fail'],
-  'read-only': ['Why is the API read-only?', 'The API is read-only'],
-  down: ['Why is the API down?', 'The API is down'],
-};
-const LOCKED_OUT: Wording = ['Why do your API requests fail?', 'Your API requests fail'];
-const API_PAUSED: Wording = ['Why is the API paused?', 'The API is paused'];
-const ETCD_PAUSED: Wording = ['Why are writes to etcd paused?', 'Writes are paused'];
-const ETCD: Partial<Record<HealthLevel, Wording>> = {
-  partial: ['Why do some writes to etcd fail?', 'Some writes fail'],
-  'read-only': ['Why is etcd read-only?', 'etcd is read-only'],
-  down: ['Why do writes to etcd fail?', 'Writes fail'],
-};
+function askAboutEtcdState({ isElecting, level }: ServiceHealth): string {
+  if (isElecting) return 'Why are writes to etcd paused?';
+  if (level === 'read-only') return 'Why is etcd read-only?';
+  return `Why do ${level === 'partial' ? 'some ' : ''}writes to etcd fail?`;
+}
 
-/** Without a listener a server counts as not running, but `crictl ps` may show it Running. */
-function findRestarts(findings: Findings, subject: string | undefined): string | undefined {
-  for (const { because = [], place, text } of present(findings)) {
-    const own = place === subject && /keeps restarting|can’t finish starting/.exec(text)?.[0];
-    const found = own || findRestarts(because, subject);
+const isOutage = (health: ServiceHealth): boolean => health.isElecting || isFailing(health);
+
+function findStartup(findings: Findings, subject: string | undefined): Finding['startup'] {
+  for (const { because = [], place, startup } of present(findings)) {
+    const found = (place === subject ? startup : undefined) ?? findStartup(because, subject);
     if (found) return found;
   }
   return undefined;
 }
 
+/** Without a listener a server counts as not running, but `crictl ps` may show it Running. */
+function describeObstacle(health: ServiceHealth, findings: Findings): string | undefined {
+  const { obstacle, subject } = health;
+  const startup = findStartup(findings, subject);
+  if (startup && obstacle?.kind === 'etcd-stopped') return `etcd ${STARTUPS[startup]}`;
+  if (startup && obstacle?.kind === 'not-running' && !obstacle.isEverywhere) {
+    return `${formatServer(obstacle.server, obstacle.host)} ${STARTUPS[startup]}`;
+  }
+  return formatReason(health);
+}
+
 /** It's an outage even if no rule can explain it. */
-function outage([question, state]: Wording, health: ServiceHealth, findings: Findings): Inquiry {
-  const { subject } = health;
-  const detail = formatReason(health)?.replace(
-    'isn’t running',
-    (all) => findRestarts(findings, subject) ?? all,
-  );
-  const text = `${state}${detail ? `: ${detail}` : ''}.`;
+function outage(question: string, state: string, health: ServiceHealth, findings: Findings): Inquiry {
+  const statement = { text: `${state}.`, detail: describeObstacle(health, findings) };
   const otherwise = 'If something has just changed, ask again in a few seconds.';
   const inquiry = failure(
     question,
-    findings.some(Boolean) ? findings : [{ text, place: subject, otherwise }],
-    text,
+    findings.some(Boolean) ? findings : [{ ...statement, place: health.subject, otherwise }],
+    formatSentence(statement),
   );
   return { ...inquiry, symptom: state };
 }
@@ -86,8 +80,7 @@ export function findEtcdOutage(world: World): Inquiry | undefined {
   if (!hosts.some((host) => host.hasRun('etcd'))) return whyUnbuilt(world, 'etcd');
   const quorum = findQuorum(world);
   const health = isEtcdLab(world) ? checkEtcdLab(world.cluster) : checkMembers(world);
-  const wording = health.isElecting ? ETCD_PAUSED : ETCD[health.level];
-  if (!wording) {
+  if (!isOutage(health)) {
     const faults = quorum ? whyImpaired(world, quorum) : [];
     if (faults.length > 0) return failure('What’s wrong with etcd?', faults);
     return quorum && health.level === 'up' ? undefined : doubt(world, 'etcd');
@@ -99,7 +92,7 @@ export function findEtcdOutage(world: World): Inquiry | undefined {
       whyBlocked(world, world.workstation, host, CLIENT_PORT),
     ),
   ];
-  return outage(wording, health, withoutRepeats(findings));
+  return outage(askAboutEtcdState(health), formatEtcdState(health)!, health, withoutRepeats(findings));
 }
 
 /** Raft holds, but the leader or a member that the majority needs is slow or refuses clients. */
@@ -125,8 +118,7 @@ export function findApiOutage(world: World, { api }: Health): Inquiry | undefine
   if (!api) return whyUnbuilt(world, 'kube-apiserver');
   const { host = world.workstation } = findClient(world) ?? {};
   const path = whyNoApi(world, host, 'kubectl');
-  const wording = chooseApiWording(api);
-  if (!wording) {
+  if (!isOutage(api)) {
     const disks = world.hostsOf('etcd').map((one) => whySlowDisk(world, one));
     if (isCovered(path, disks)) return failure('Why is the API slow?', disks);
     // The health observer leaves out authorization and overload.
@@ -134,23 +126,16 @@ export function findApiOutage(world: World, { api }: Health): Inquiry | undefine
     const isUp = api.level === 'up' && findApiPath(world).servers.length > 0;
     return refusal ?? (isUp ? undefined : doubt(world, 'the API'));
   }
+  const blame = (findings: Findings): Inquiry =>
+    outage(askAboutApiState(api), formatApiState(api)!, api, findings);
   // A member that's still down is no part of an outage that will end without it.
-  if (api.level === 'down' && isRecovering(path)) return outage(wording, api, path);
+  if (api.level === 'down' && isRecovering(path)) return blame(path);
   const etcd = findingsOf(findEtcdOutage(world));
   // The way through each API server is a detour, if all of them end at etcd.
-  if (isEtcdObstacle(api) && isCovered(path, etcd)) return outage(wording, api, etcd);
+  if (isEtcdObstacle(api) && isCovered(path, etcd)) return blame(etcd);
   const own = path.length > 0 ? path : findingsOf(ask(world, api.subject));
   const webhooks = api.obstacle?.kind === 'webhook' ? whyWebhooksFail(world) : [];
-  return outage(wording, api, withoutRepeats([...webhooks, ...own, ...etcd]));
-}
-
-function chooseApiWording({
-  isClientFault,
-  isElecting,
-  level,
-}: ServiceHealth): Wording | undefined {
-  if (isElecting) return API_PAUSED;
-  return isClientFault && level === 'down' ? LOCKED_OUT : API[level];
+  return blame(withoutRepeats([...webhooks, ...own, ...etcd]));
 }
 
 function whyWebhooksFail(world: World): Finding[] {
@@ -187,9 +172,10 @@ export function whyAppFails(world: World, app: App, health: ServiceHealth): Inqu
   const findings = [[...routed, ...blocked], own, findingsOf(ask(world, health.subject))].find(
     (one) => one.length > 0,
   );
-  const wording: Wording =
+  const question =
     health.level === 'down'
-      ? [`Why is ${formatApp(name)} down?`, `${capitalize(formatApp(name))} is down`]
-      : [`Why do some ${name} requests fail?`, `Some ${name} requests fail`];
-  return outage(wording, health, withoutRepeats(findings ?? []));
+      ? `Why is the ${formatAppName(name)} down?`
+      : `Why do some ${name} requests fail?`;
+  const state = formatAppFailure({ ...health, name, isServed: true });
+  return outage(question, state, health, withoutRepeats(findings ?? []));
 }

@@ -3,6 +3,7 @@ import { firstOf, present } from '../finding.ts';
 import { whyAllEmpty, whyOverwritten, whySplitOff } from '../rules/restores.ts';
 import { whyDnsStale } from '../rules/stale-dns.ts';
 import { WATCHERS, whyCacheStale, whyClientStale } from '../rules/stale-watches.ts';
+import { lowerFirst } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { failure } from './inquiries.ts';
@@ -36,6 +37,6 @@ export function findStaleWatches(world: World): Inquiry | undefined {
   if (findings.length === 0) return undefined;
   return {
     ...failure('Why does the cluster miss changes?', findings),
-    summary: `The cluster misses changes: ${findings[0]!.mechanism!.replace(/^The/, 'the')}`,
+    summary: `The cluster misses changes: ${lowerFirst(findings[0]!.mechanism!)}`,
   };
 }

@@ -2,13 +2,18 @@
 import { ADMIN_KUBECONFIG } from '../../state/configured-servers.ts';
 import type { Finding } from '../finding.ts';
 import { whyNotRunning } from '../rules/processes.ts';
+import { formatStatement } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { failure } from './inquiries.ts';
 
 export function whyUnbuilt(world: World, name: 'etcd' | 'kube-apiserver'): Inquiry {
   const finding = findMissingStep(world, name);
-  return failure(`Why is there no ${name === 'etcd' ? name : 'API'} yet?`, [finding], finding.text);
+  return failure(
+    `Why is there no ${name === 'etcd' ? name : 'API'} yet?`,
+    [finding],
+    formatStatement(finding),
+  );
 }
 
 function findMissingStep(world: World, name: 'etcd' | 'kube-apiserver'): Finding {

@@ -4,7 +4,13 @@ import { stackedTopology } from '../../../../labs/topology/spec.ts';
 import { drawView } from '../../../../src/diagram/index.ts';
 import { findLit, placeMarks } from '../../../../src/diagram/why/marks.ts';
 import { outlinedSubjects } from '../../../../src/incidents/page/outage-figure.ts';
-import { describeFork, listEnds, listLessons } from '../../../../src/lab/why/branches.ts';
+import {
+  canRewindTo,
+  describeFork,
+  listCauses,
+  listEnds,
+  listLessons,
+} from '../../../../src/lab/why/branches.ts';
 import { findRewindPoint } from '../../../../src/lab/why/rewind-point.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 
@@ -64,6 +70,17 @@ test('a rewind goes to before the whole line, even if a fault came between its k
   expect(findRewindPoint(inputs, { input: 0 })?.before).toBe(0);
   expect(findRewindPoint(inputs, { input: 3 })?.before).toBe(3);
   expect(findRewindPoint(inputs, {})).toBeUndefined();
+});
+
+test('an older, separate problem is listed last, and has no rewind', () => {
+  const power = { text: 'At 01:00, you powered off worker-1.', atUs: 60, input: 1 };
+  const image = { text: 'At 00:10, you created the pod typo.', atUs: 10, input: 0 };
+  const both = [
+    { text: 'worker-1 is powered off.', causes: [power] },
+    { text: 'The kubelet can’t pull the image.', causes: [image], isSeparate: true },
+  ];
+  expect(listCauses(both)).toEqual([power, image]);
+  expect([power, image].map((cause) => canRewindTo(cause, both))).toEqual([true, false]);
 });
 
 test('a debrief doesn’t outline the controllers when its chain ends at a Secret', () => {
