@@ -1,8 +1,5 @@
 /* Turns what the reader asked about into a question, and the first rule to try. */
-import type {
-  KubeObject,
-  Node,
-} from '../../cluster/api/index.ts';
+import type { KubeObject, Node } from '../../cluster/api/index.ts';
 import type { ObservedHost } from '../state/hosts.ts';
 import type { ComponentName } from '../state/state-shape.ts';
 import { keyOf } from './blame/objects.ts';

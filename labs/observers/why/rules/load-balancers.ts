@@ -69,20 +69,8 @@ export function whyBalancerFails(
     });
   }
   if (stuck[0]) {
-    const { isUp, name } = stuck[0];
-    const remark = isUp
-      ? undefined
-      : `HAProxy has marked ${name} down, but leaves open connections alone.`;
-    const evidence = isUp ? undefined : logOf(host, name);
-    return {
-      text: `Its connection through the load balancer leads to ${name}.`,
-      remarks: [remark],
-      refersBack: true,
-      place,
-      topic: 'balancer',
-      evidence,
-      because: stuck.flatMap(whyBad),
-    };
+    const because = stuck.flatMap(whyBad);
+    return { ...describeStuck(host, stuck[0]), place, topic: 'balancer', because };
   }
   if (used.length > 0 || bad.length === 0) return undefined;
   const names = formatList(bad.map(({ name }) => name));
@@ -126,6 +114,15 @@ function withHealthChecks(
   const wait = awaiting(world, hasOthers ? 'api' : `${host.name}/haproxy`, text, onsetUs);
   const otherwise = `If they keep failing, read \`journalctl -u haproxy\` on ${host.name}.`;
   return { ...finding, because: [{ ...wait, otherwise }] };
+}
+
+function describeStuck(host: ObservedHost, { isUp, name }: Backend): Finding {
+  return {
+    text: `Its connection through the load balancer leads to ${name}.`,
+    remarks: isUp ? [] : [`HAProxy has marked ${name} down, but leaves open connections alone.`],
+    refersBack: true,
+    evidence: isUp ? undefined : logOf(host, name),
+  };
 }
 
 /** After a reload, the old worker keeps its connections. */

@@ -1,6 +1,13 @@
 /* Failures of the API, etcd and the app, in the words of the sentence under the diagram. */
 import { isEtcdObstacle, isFailing } from '../../account/verdict.ts';
-import { formatApiState, formatAppFailure, formatAppName, formatEtcdState, formatReason, formatServer } from '../../account/wording.ts';
+import {
+  formatApiState,
+  formatAppFailure,
+  formatAppName,
+  formatEtcdState,
+  formatReason,
+  formatServer,
+} from '../../account/wording.ts';
 import type { App } from '../../health/choose-app.ts';
 import { checkEtcdLab, CLIENT_PORT, EtcdMembers } from '../../health/etcd.ts';
 import type { Health, ServiceHealth } from '../../health/health-shape.ts';
@@ -19,7 +26,15 @@ import { formatSentence } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { whyLinksFail } from './host-faults.ts';
-import { ask, failure, findingsOf, findMainApp, isCovered, isEtcdLab, withoutRepeats } from './inquiries.ts';
+import {
+  ask,
+  failure,
+  findingsOf,
+  findMainApp,
+  isCovered,
+  isEtcdLab,
+  withoutRepeats,
+} from './inquiries.ts';
 import { findApiPath, findClient, findQuorum, type Quorum } from './paths.ts';
 import { whyUnbuilt } from './unbuilt.ts';
 
@@ -58,7 +73,12 @@ function describeObstacle(health: ServiceHealth, findings: Findings): string | u
 }
 
 /** It's an outage even if no rule can explain it. */
-function outage(question: string, state: string, health: ServiceHealth, findings: Findings): Inquiry {
+function outage(
+  question: string,
+  state: string,
+  health: ServiceHealth,
+  findings: Findings,
+): Inquiry {
   const statement = { text: `${state}.`, detail: describeObstacle(health, findings) };
   const otherwise = 'If something has just changed, ask again in a few seconds.';
   const inquiry = failure(
@@ -92,7 +112,12 @@ export function findEtcdOutage(world: World): Inquiry | undefined {
       whyBlocked(world, world.workstation, host, CLIENT_PORT),
     ),
   ];
-  return outage(askAboutEtcdState(health), formatEtcdState(health)!, health, withoutRepeats(findings));
+  return outage(
+    askAboutEtcdState(health),
+    formatEtcdState(health)!,
+    health,
+    withoutRepeats(findings),
+  );
 }
 
 /** Raft holds, but the leader or a member that the majority needs is slow or refuses clients. */
