@@ -89,8 +89,14 @@ function whyFiltered(
   const side = rule?.tcp?.destination === undefined ? 'source port' : 'port';
   const isForAll = !(chain === 'INPUT' ? rule?.source : rule?.destination);
   const way = chain === 'INPUT' ? 'incoming' : 'outgoing';
-  const direction = isForAll ? '' : ` ${chain === 'INPUT' ? 'from' : 'to'} ${peer.name}`;
-  const dropped = `${way} packets${direction}${port === undefined ? '' : ` on ${side} ${port}`}`;
+  const where = port === undefined ? '' : ` on ${side} ${port}`;
+  const describe = (hosts: string, peers: string): string => {
+    const direction = isForAll ? '' : ` ${chain === 'INPUT' ? 'from' : 'to'} ${peers}`;
+    return `${rule ? 'A firewall rule' : 'The firewall'} on ${hosts} drops ${way} packets${direction}${where}.`;
+  };
+  const statement = isForAll
+    ? aboutHost(host.name, (hosts) => describe(hosts, ''))
+    : aboutHost(peer.name, (peers) => describe(host.name, peers));
   const match = formatList(
     present([isForAll ? undefined : peer.name, port === undefined ? undefined : `${side} ${port}`]),
   );
@@ -98,10 +104,7 @@ function whyFiltered(
     ? `added a DROP rule${match && ` for ${match}`} to the ${chain} chain on ${host.name}`
     : `set the ${chain} policy on ${host.name} to DROP`;
   return {
-    ...aboutHost(
-      host.name,
-      (hosts) => `${rule ? 'A firewall rule' : 'The firewall'} on ${hosts} drops ${dropped}.`,
-    ),
+    ...statement,
     reason: rule ? undefined : 'no rule accepts them',
     place: host.name,
     topic: 'firewall',
