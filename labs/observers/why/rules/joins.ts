@@ -12,15 +12,18 @@ import { causeOf, firstOf, formatList, present, type Cause, type Finding } from 
 import type { ClientRun } from '../recording/change-log.ts';
 import { formatSentence } from '../statement.ts';
 import type { World } from '../world.ts';
+import { whyApiServerFails } from './api-servers.ts';
 import { blameTime } from './certificates.ts';
 import { whyDialFails } from './commands.ts';
 import { listMembers, TOO_MANY_LEARNERS, whyLearnersWait, whyMemberLeftOver } from './members.ts';
 import { whyBlocked } from './network.ts';
+import { whyNotRunning } from './processes.ts';
 import { whyEtcdFails } from './quorum.ts';
 import { whyNoRuntime } from './runtime.ts';
 
 /** kubeadm reads etcd's endpoints from the API, so an error about those is the API's. */
 const ETCD_PHASE = /^error(?!.*list of etcd endpoints).*etcd/m;
+const WAIT_PHASE = /phase (kubelet-wait-bootstrap|wait-control-plane)/;
 
 export function whyJoinFails(
   world: World,
@@ -55,9 +58,32 @@ export function whyJoinFails(
   if (/container runtime/.test(error)) return present([whyNoRuntime(world, host)]);
   // A preflight check looks only at the host.
   if (error.includes('[ERROR ')) return [];
-  return [...dials]
-    .filter((one) => one.endsWith(':6443'))
-    .flatMap((one) => whyDialFails(world, host, one));
+  if (/a Node with name .* already exists/.test(error)) return [whyNodeExists(world, host)];
+  const servers = [...dials].filter((authority) => authority.endsWith(':6443'));
+  return firstOf(
+    () => [WAIT_PHASE.test(error) ? whyNotUp(world, host) : undefined],
+    () => servers.flatMap((authority) => whyDialFails(world, host, authority)),
+  );
+}
+
+/** A control plane node's kubelet uses the API server on its own host. */
+function whyNotUp(world: World, host: ObservedHost): Finding | undefined {
+  const hasServer = world.hostsOf('kube-apiserver').includes(host);
+  return (
+    whyMemberLeftOver(world, host) ??
+    whyNotRunning(world, host, 'kubelet') ??
+    (hasServer ? whyApiServerFails(world, host) : undefined)
+  );
+}
+
+function whyNodeExists(world: World, host: ObservedHost): Finding {
+  const reset = findCommand(world, 'kubeadm', / reset\b/, host);
+  return {
+    text: 'The API still has a Ready Node of that name, and a reset doesn’t delete one.',
+    place: host.name,
+    causes: [causeOf(reset, `reset ${host.name} without deleting its Node`)],
+    otherwise: 'Compare `--node-name` with `kubectl get nodes`.',
+  };
 }
 
 function whyEtcdRefuses(world: World, host: ObservedHost, error: string): Finding[] {
