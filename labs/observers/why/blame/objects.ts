@@ -42,7 +42,7 @@ export interface ObjectCause extends Cause {
 
 export interface Field<T> {
   /** Such as “that probe”, or “the selector”. Without one, a creation is blamed as a whole. */
-  readonly name?: string;
+  readonly name?: string | undefined;
   /** Follows the name of a field that has only one, such as `app=shop`. */
   readonly shown?: string;
   readonly read: (object: T) => unknown;
