@@ -6,8 +6,10 @@ import { formatList, type Cause, type Finding } from '../finding.ts';
 import type { World } from '../world.ts';
 
 /** How the lab's programs say that they lack something. */
-const LIMIT =
-  /not (?:modell?ed|supported|simulated) in this lab|not part of this lab|lab (?:does not|doesn't) (?:model|simulate|support)/i;
+const LIMITS = [
+  /not (?:modell?ed in|supported in|simulated in|part of) this lab/i,
+  /lab (?:does not|doesn't) (?:model|simulate|support)/i,
+];
 const IGNORED_FILE = /Configuring this server is not part of this lab: (\S+) has no effect/g;
 /** The lab's web servers always listen on it. */
 const HTTP_PORT = 80;
@@ -18,7 +20,7 @@ export function blameLab(what: string): Cause {
 
 /** @param error The line with which a program failed. */
 export function whyUnsupported(error = ''): Finding | undefined {
-  if (!LIMIT.test(error)) return undefined;
+  if (!LIMITS.some((pattern) => pattern.test(error))) return undefined;
   return {
     text: 'The error comes from a limit of the lab, and not from a fault in the cluster.',
     causes: [blameLab('that feature')],
