@@ -37,21 +37,14 @@ const podIsDown = some('pod', { app: 'shop', isServing: false });
 const allPodsServe = [none('pod', { app: 'shop', isServing: false }), some('pod', { app: 'shop' })];
 const isStopped = (name: ComponentName) => component(name, { status: 'stopped' });
 
-/** The switch acts at once, but the process has to exit, or to wait for its old Lease to expire. */
-function switching(name: ComponentName, label: string): Phase[] {
-  return [
-    {
-      after: isOff,
-      asserts: [appMayFail, none('component', { name, status: 'stopped' })],
-      text: `**The ${label} is stopping.**`,
-    },
-    {
-      after: isOn,
-      asserts: [appMayFail, none('component', { name, role: 'leader' })],
-      text: `**The ${label} is starting.**`,
-      speed: 8,
-    },
-  ];
+/** The switch acts at once, but the process has to wait for its old Lease to expire. */
+function starting(name: ComponentName, label: string): Phase {
+  return {
+    after: isOn,
+    asserts: [appMayFail, none('component', { name, role: 'leader' })],
+    text: `**The ${label} is starting.**`,
+    speed: 8,
+  };
 }
 
 const restart: Demo = {
@@ -182,7 +175,12 @@ const scheduling: Demo = {
   draws: { ...upTo('kube-scheduler', ['pods', 'app']), note: 'pending' },
   monitors: ['app'],
   phases: [
-    ...switching('kube-scheduler', 'scheduler'),
+    {
+      after: isOff,
+      asserts: [component('kube-scheduler', { status: 'running' })],
+      text: '**The scheduler is stopping.**',
+    },
+    starting('kube-scheduler', 'scheduler'),
     {
       asserts: [isStopped('kube-scheduler'), some('pod', { app: 'shop', isScheduled: false })],
       text: '**The new pod stays `Pending`**, because nothing picks a node for it.',
@@ -234,7 +232,7 @@ const reconciling: Demo = {
   draws: { ...upTo('kube-controller-manager', ['pods', 'app']), note: 'replicas', podPlaces: 2 },
   monitors: ['app'],
   phases: [
-    ...switching('kube-controller-manager', 'controller manager'),
+    starting('kube-controller-manager', 'controller manager'),
     {
       asserts: [isStopped('kube-controller-manager'), lacksPod, appMayFail],
       text: (scene) =>

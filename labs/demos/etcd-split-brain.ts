@@ -13,8 +13,8 @@ const common = {
 
 /** The host of the leader with the highest term. */
 export function findEtcdLeader({ scene }: DemoState): string | undefined {
-  const leaders = scene.machines.flatMap(({ name, units }) =>
-    units.flatMap(({ etcd }) => (etcd?.role === 'leader' ? { name, ...etcd } : [])),
+  const leaders = scene.machines.flatMap(({ name, pods, units }) =>
+    [...units, ...pods].flatMap(({ etcd }) => (etcd?.role === 'leader' ? { name, ...etcd } : [])),
   );
   return leaders.sort((a, b) => b.term - a.term)[0]?.name;
 }

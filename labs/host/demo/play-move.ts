@@ -55,11 +55,28 @@ export function playMove(figure: Figure, runs: readonly DemoRun[], move?: Move):
     for (const run of runs) runPreloaded(run.tick());
   }
 
-  for (const request of requests) {
-    const { panel, sentUs } = request;
-    ticks.findLast(({ frame }) => frame.panels[panel]!.atUs <= sentUs)?.requests.push(request);
-  }
+  for (const request of requests) findTick(ticks, request)?.requests.push(request);
   return moments;
+}
+
+/** The cluster can break between two ticks, and the first to show that gets the failed request. */
+function findTick(
+  ticks: readonly Moment[],
+  request: Moment['requests'][number],
+): Moment | undefined {
+  const { error, kind, panel, sentUs } = request;
+  const at = ticks.findLastIndex(({ frame }) => frame.panels[panel]!.atUs <= sentUs);
+  const tick = ticks[at];
+  const next = ticks[at + 1];
+  const isBreaking = tick && next && isWorking(tick, panel, kind) && !isWorking(next, panel, kind);
+  return error !== undefined && isBreaking ? next : tick;
+}
+
+/** Whether a client's label says that its requests work. */
+export function isWorking({ frame }: Moment, panel: number, kind: ClientRequest['kind']): boolean {
+  return Object.entries(frame.panels[panel]!.verdicts).some(
+    ([name, verdict]) => name === (kind === 'write' ? 'api' : kind) && verdict === 'works',
+  );
 }
 
 function isDrawn({ hops: [sender] }: ClientRequest, { components = [] }: TrafficView): boolean {

@@ -8,7 +8,7 @@ import type { FigureRequest, PanelFrame } from '../protocol/figure.ts';
 import { createPatch } from '../protocol/scene-patch.ts';
 import { DotSampler } from './dot-sampler.ts';
 import { DemoRun, TICK_US } from './index.ts';
-import { keyOf, playMove, STEADY_TICKS, type Moment } from './play-move.ts';
+import { isWorking, keyOf, playMove, STEADY_TICKS, type Moment } from './play-move.ts';
 import { takeSteps } from './take-steps.ts';
 
 /** It holds a heartbeat from each node, and three writes. */
@@ -102,8 +102,7 @@ function waitForCrosses(moments: readonly Moment[]): Moment[] {
   for (let at = 1; at < held.length; at++) {
     const before = held[at - 1]!;
     const hasRecovered = ({ kind, panel }: FigureRequest): boolean =>
-      isWorking(held[at]!.frame.panels[panel]!, kind) &&
-      !isWorking(before.frame.panels[panel]!, kind);
+      isWorking(held[at]!, panel, kind) && !isWorking(before, panel, kind);
     const isNews = keyOf(before.frame) !== keyOf(held[at]!.frame);
     const crosses = isNews
       ? listRequests(held.slice(0, at)).filter(({ error }) => error !== undefined)
@@ -113,12 +112,6 @@ function waitForCrosses(moments: readonly Moment[]): Moment[] {
     if (waitMs > 0) held[at - 1] = { ...before, durationMs: before.durationMs + waitMs };
   }
   return held;
-}
-
-function isWorking({ verdicts }: PanelFrame, kind: FigureRequest['kind']): boolean {
-  return Object.entries(verdicts).some(
-    ([name, verdict]) => name === (kind === 'write' ? 'api' : kind) && verdict === 'works',
-  );
 }
 
 /** Keeps only the frames that differ from the one before, and only their differences. */
