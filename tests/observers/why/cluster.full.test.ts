@@ -1,4 +1,5 @@
 /* `why cluster` is about the same thing as the sentence under the diagram. */
+import { countEtcdLab } from '../../../labs/observers/health/etcd.ts';
 import { expect, test } from 'vitest';
 import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import { observeHealth } from '../../../labs/observers/health/index.ts';
@@ -110,7 +111,7 @@ test.each(sampled(Object.keys(STORIES), { ci: 3 }))('the summary agrees in %s', 
     const answer = lab.why({ subject });
     const scene = {
       ...lab.session.takeScene(),
-      ...(read && { cluster: read() }),
+      ...(read ? { cluster: read() } : { etcd: countEtcdLab(lab.cluster) }),
       health: readHealth(),
     };
     const story = [say(scene), ...formatWhy(answer)].join('\n');
