@@ -1,1 +1,0 @@
-export { componentsOf } from '../../account/components.ts';
