@@ -1,4 +1,4 @@
-/* What a demo says when none of its own sentences is true: what works for you, and for your users. */
+/* What works for you and for your users, for when none of a demo's own sentences is true. */
 import { select } from '../observers/account/facts.ts';
 import type { Obstacle } from '../observers/account/obstacle-shape.ts';
 import { verdictFor, type Target, type Verdict } from '../observers/account/verdict.ts';

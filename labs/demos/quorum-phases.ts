@@ -34,7 +34,7 @@ export function recovering(text = '**The control plane is recovering** by itself
   ];
 }
 
-/** For a figure that draws these two. After a reboot, each waits for its own old Lease to expire. */
+/** For a figure that draws these two. After a reboot, each waits for its old Lease to expire. */
 export const resuming: Phase = {
   after: hasSwitchedOn,
   asserts: [

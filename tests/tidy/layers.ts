@@ -70,8 +70,13 @@ const wiring = /^labs\/topology\/(?:cluster|profiles\/[\w-]+|kubernetes\/[\w-]+)
  * These files may import components, so that the diagram explains quorum, scheduling, eviction and
  * proxy rules with the same code that decides them.
  */
-const observer =
-  /^labs\/observers\/(?:health\/etcd|state\/(?:scheduling|services)|inside\/(?:etcd\/logs|rules\/stages))\.ts$/;
+const observers = [
+  'health/etcd',
+  'inside/etcd/logs',
+  'inside/rules/stages',
+  'state/scheduling',
+  'state/services',
+].map((name) => `labs/observers/${name}.ts`);
 /** The facts of a scene, and their words. */
 const account = /^labs\/observers\/account\//;
 /** A drill runs the scheduler's plugins outside any cluster, to try many placements cheaply. */
@@ -151,7 +156,12 @@ function checkImport(path: string, from: Location, found: Import): string | unde
   if (/^labs\/host\/modules\/(?:kubernetes|shell)\.ts$/.test(path)) return undefined;
   if (path === explorer && to.unit === 'scheduler') return undefined;
   if (offline[0].test(path) && target === offline[1]) return undefined;
-  if (to.layer === components && !found.typeOnly && !wiring.test(path) && !observer.test(path)) {
+  if (
+    to.layer === components &&
+    !found.typeOnly &&
+    !wiring.test(path) &&
+    !observers.includes(path)
+  ) {
     return `only labs/topology may import a component; call ${to.unit} over the network`;
   }
   return undefined;

@@ -1,4 +1,4 @@
-/* The account in English. The lab's sentence, a demo's and _Why?_ all take their words from here. */
+/* The account in English. A lab's sentence, a demo's and _Why?_ take their words from here. */
 import type { AppHealth, HealthLevel, ServiceHealth } from '../health/health-shape.ts';
 import type { CertificateProblem, MemberCount, Obstacle, ServerName } from './obstacle-shape.ts';
 

@@ -9,8 +9,8 @@
  * It sends nothing and draws no random numbers. It keeps only caches, so the result doesn't depend
  * on how often it's read. tests/observers/account compares it with real requests.
  *
- * Left out: authorization, tokens, overload, DNS, and what a webhook or any server but nginx puts in
- * its response.
+ * Left out: authorization, tokens, overload, DNS, and what a webhook or any server but nginx puts
+ * in its response.
  */
 import { isSame } from '../../cluster/api/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
