@@ -206,8 +206,8 @@ describe('a reader who loses etcd straight after two control-plane nodes', () =>
     const lab = await openAt(findLesson('essentials-external')!, 'external');
     perform(lab.session, [
       ...switchHosts('power-off', 'cp-1', 'cp-2'),
-      ...pause,
       'kubectl scale deployment shop --replicas=3',
+      ...pause,
       ...switchHosts('power-off', 'etcd-3', 'etcd-2'),
       'kubectl scale deployment shop --replicas=4',
     ]);
@@ -233,7 +233,7 @@ test.each([
   ['stacked', 'cp-2'],
 ])('the key moment of the recovery in /%s/ has no failing API server', async (lab, host) => {
   const { log, readPoint, session } = await openAt(findLesson(lab)!, 'back');
-  perform(session, ['sleep 100', ...switchHosts('power-on', host)]);
+  perform(session, ['sleep 90', ...switchHosts('power-on', host)]);
   // The cluster was healthy before the step's outage too.
   expect(readPoint()).toEqual({ isShownNow: false });
   perform(session, ['until kubectl get nodes; do sleep 5; done', 'sleep 200']);
@@ -246,7 +246,7 @@ test.each([
 describe('Your turn starts from a settled cluster', () => {
   function setUp(session: Session, onInput?: () => void): void {
     session.beforeInput = onInput;
-    session.solve('your-turn', true);
+    session.setUp('your-turn');
     for (let seconds = 0; session.isSolving && seconds < TICK_MAX_SECONDS; seconds++) {
       session.runTo(session.nowUs + SECOND);
     }
