@@ -78,7 +78,7 @@ export const lab = declareLab({
     {
       ...proof,
       asserts: SURVIVES_TWO,
-      // This step's diagram draws the controller managers and schedulers, so it shows their failover.
+      // This step's diagram draws the controller managers and schedulers as they fail over.
       clearestWith: [SHOP_IS_READY, ...LEADERS_ELECTED],
       tasks: [
         { id: 'fail', ...powerOffTask('control-plane', 2, ['cp-5', 'cp-4'], CAUSE_FAILURE) },

@@ -56,7 +56,7 @@ export const SURVIVES_TWO: readonly Fact[] = [
   requests('api', 'works'),
 ];
 
-/** A new replica has to wait for the controller manager's failover, which is slower than the API's. */
+/** A new replica waits for the controller manager's failover, which is slower than the API's. */
 export const SHOP_IS_READY: Fact = some('workload', { name: 'shop', isFullyReady: true });
 
 /** Until the load balancer and etcd have noticed a lost host, a request may time out. */
