@@ -183,7 +183,7 @@ figure:
         ],
         "requests": [
           {"atMs":0,"kind":"app","hops":["users","worker-1/rules","pod/10.244.1.2"],"panel":0},
-          {"atMs":0,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
+          {"atMs":41,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":166,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},
           {"atMs":662,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver"],"error":"timed out","panel":0},
           {"atMs":993,"kind":"app","hops":["users","worker-1/rules","pod/10.244.2.2"],"panel":0},

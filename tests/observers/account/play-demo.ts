@@ -43,6 +43,8 @@ export async function playDemo(demo: Demo, seed: number, tally: Tally): Promise<
       checkSentence();
     }
     checkRequests(subject, tally, where);
+    // That took time, and a demo chooses its sentence at the end of a tick.
+    if (run.hasClock) runPreloaded(run.tick());
   }
   return moves.join(' ');
 }
