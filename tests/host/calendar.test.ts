@@ -10,6 +10,7 @@ import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { jumped } from '../../labs/lessons/kit/starts/starts.ts';
 import { followEvents } from '../../labs/observers/history/events/index.ts';
+import { observeScenes } from '../../labs/observers/history/whole-scene.ts';
 import { formatLabDate } from '../../src/lab/session/lab-date.ts';
 import { actionsOf } from '../../src/lab/session/records/actions.ts';
 import { isFault } from '../../src/lab/session/records/record-input.ts';
@@ -37,11 +38,12 @@ describe('a calendar jump', () => {
 
   it('is narrated and named on the timeline', async () => {
     const session = await openSession({ lesson });
-    const before = session.takeScene();
+    const takeScene = observeScenes(session.cluster);
+    const before = takeScene();
     jump(session, 366);
     const after = applySceneReply(before, {
       type: 'scene',
-      scene: session.takeScene(),
+      scene: takeScene(),
       traffic: [],
     });
     expect(followEvents()(before, after)).toMatchObject([
