@@ -7,6 +7,9 @@ import type { LabSession } from '../../lab/session/lab-session.ts';
 import { openSheet } from '../../ui/sheet.ts';
 import { progressOf } from './step-progress.ts';
 
+const INTERRUPTED =
+  'Nothing is broken yet, because your command ran during the setup. Select Break something again.';
+
 /** Cancels a fault that's waiting for the step's setup. */
 let cancel: (() => void) | undefined;
 
@@ -28,7 +31,14 @@ export function breakSomething(session: LabSession, step: StepText, onBroken: ()
 
   if (!setupOf()) session.solve(step.id, true);
   let hasRun = false;
-  cancel = effect(() => {
+  // A command that ran before the fault would show the symptom of a cluster that's recovering.
+  const handleKeys = (_terminal: string, text: string): void => {
+    if (!text.includes('\r')) return;
+    cancel?.();
+    session.statusMessage.value = INTERRUPTED;
+  };
+  session.onType.add(handleKeys);
+  const stopWatching = effect(() => {
     const setup = setupOf();
     hasRun ||= setup === 'running';
     const isShown = session.shownStep.value === step.id;
@@ -36,6 +46,10 @@ export function breakSomething(session: LabSession, step: StepText, onBroken: ()
     cancel?.();
     if (isShown && setup === 'done') untracked(inject);
   });
+  cancel = () => {
+    stopWatching();
+    session.onType.delete(handleKeys);
+  };
 }
 
 function stopSuspect(session: LabSession, { suspects = [] }: StepText): void {
