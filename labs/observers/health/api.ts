@@ -138,7 +138,17 @@ function checkBalancer(
   const port = outcome.obstacle?.kind === 'wrong-port' && outcome.obstacle.port;
   if (port && servers.every(({ config }) => config.port === port) && connected.length === 0)
     return down({ kind: 'backend-port', port }, subject);
-  if (outcome.level === 'down') return outcome;
+  if (outcome.level === 'down') {
+    // The loss of one server doesn't explain why the others fail too.
+    if (outcome.isElecting || connected.length === found.length) return outcome;
+    if (connected.length > 0)
+      return combine(connected.map((server) => checkApiServer(server, client, etcd)));
+    const hasLiveServer = servers.some(
+      ({ config }) => !('level' in findServer(netns, config.address, config.port, API_SERVER)),
+    );
+    const hosts = usable.map(({ config }) => config.name);
+    return hasLiveServer ? down({ kind: 'dead-backends', hosts }, subject) : outcome;
+  }
   if (usable.length === 0) {
     const isUnchecked = servers.length === 1 && !servers[0]!.isUp;
     return down({ kind: isUnchecked ? 'health-checks' : 'none-in-rotation' }, subject);

@@ -14,13 +14,17 @@ const CLAIMS: readonly (readonly [RegExp, Target, ...Verdict[]])[] = [
   [/control plane (works|is up)|writes succeed again|servers share the work/i, 'api', 'works'],
   [/`kubectl` (fails|doesn’t work|has no API)|API is down/i, 'api', 'fails'],
   [/can’t (change anything|delete a pod)|nothing can be deployed/i, 'api', 'fails'],
-  [/some (of your |API )requests fail|requests may fail|API is paused/i, 'api', 'unsettled'],
+  [
+    /some (of your (`kubectl` )?|API )requests fail|requests may fail|API is paused/i,
+    'api',
+    'unsettled',
+  ],
   [/keeps? serving|(shop|pods) (is|are) serving|shop (still )?serves/i, 'app', 'works'],
   [/users don’t notice|avoids the dead worker|requests still work/i, 'app', 'works'],
   [/runs the whole shop|shop is healthy/i, 'app', 'works'],
   [/shop is down/i, 'app', 'fails'],
   [/some (of your users see errors|shop requests fail)|half of the requests/i, 'app', 'unsettled'],
-  [/users see errors|go to a deleted pod/i, 'app', 'unsettled', 'fails'],
+  [/users (still )?see errors|go to a deleted pod/i, 'app', 'unsettled', 'fails'],
   [/can’t look up/i, 'dns', 'fails'],
 ];
 

@@ -189,6 +189,19 @@ test('names what fails on the way to the API, for as long as it does', async () 
   ]);
 });
 
+test('doesn’t blame an outage on one lost API server while the others have faults of their own', async () => {
+  const lab = await openHealthLab('stacked-3-2');
+  const health = lab.observe();
+  const freeze = (machine: string): Action => ({
+    kind: 'kill',
+    machine,
+    unit: 'kube-apiserver',
+    signal: 'SIGSTOP',
+  });
+  lab.act(off('cp-1'), freeze('cp-2'), freeze('cp-3'));
+  expect(formatReason(health().api)).toBe('every API server is frozen');
+});
+
 test('sees a firewall stall an etcd lab’s writes before Raft does', async () => {
   const lab = await openHealthLab('etcd-3');
   const health = lab.observe();
