@@ -1,7 +1,7 @@
 /* The front page's cluster: lose the control plane, and the shop carries on. */
 import { anyOf, exactly, hasQuorum, none, some } from '../observers/account/facts.ts';
 import { allHostsOn, apiFails, apiIsUnsettled, appFails, appIsUnsettled } from './common-facts.ts';
-import { appMayErr, appSeesErrors, component, isUnused, omitsLiveServer } from './common-facts.ts';
+import { appMayErr, component, isUnused, omitsLiveServer } from './common-facts.ts';
 import type { Button, Demo, DemoState, Moves, Phase } from './demo.ts';
 import { deployShop, podsOf } from './shop.ts';
 import { move, powerSwitches } from './switches.ts';
@@ -40,7 +40,7 @@ const podIsStarting = some('pod', {
 });
 const podIsStranded = some('pod', { app: 'shop', isOnDeadNode: true, isTerminating: false });
 const STARTING_AGAIN = {
-  text: '**The control plane is starting again**, so `kubectl` doesn’t work yet. The shop still serves.',
+  text: '**The control plane is starting again.** `kubectl` doesn’t work yet, but the shop still serves.',
   speed: 5,
 };
 
@@ -57,12 +57,11 @@ const withoutControlPlane: Phase[] = [
     speed: 3,
   },
   {
-    asserts: [
-      apiFails,
-      hasQuorum(false),
-      appSeesErrors,
-      some('pod', { app: 'shop', isRunning: false }),
-    ],
+    asserts: [apiFails, hasQuorum(false), appIsUnsettled, allWorkersOn, podIsStarting],
+    text: '**`kubectl` fails, and your users still see errors.** A worker that restarts needs the control plane to tell it what to run.',
+  },
+  {
+    asserts: [apiFails, hasQuorum(false), appIsUnsettled, podIsStranded],
     text: '**`kubectl` fails, and now your users see errors.** Only the control plane can stop traffic to a lost pod, or replace it.',
   },
   {
@@ -80,12 +79,12 @@ const withoutControlPlane: Phase[] = [
   },
   {
     asserts: [apiIsUnsettled],
-    text: '**Some of your requests fail for a few seconds.** Your users don’t notice.',
+    text: '**Some of your `kubectl` requests fail for a few seconds.** Your users don’t notice.',
     speed: 3,
   },
   {
     asserts: [omitsLiveServer, bothPodsServe],
-    text: '**Everything works**, while the rest of the control plane starts up.',
+    text: '**Everything works.** The rest of the control plane is still starting.',
     speed: 5,
   },
 ];
@@ -101,13 +100,18 @@ const withoutWorker: Phase[] = [
       oneWorkerOn,
       exactly(REPLICAS, 'pod', { app: 'shop', isOnDeadNode: true, isTerminating: false }),
     ],
-    text: '**The shop is down**, because both of its pods were on the dead worker. The control plane waits a few minutes to replace them.',
+    text: '**The shop is down.** Both of its pods were on the dead worker, and the control plane waits a few minutes to replace them.',
     speed: 40,
   },
   {
     asserts: [appIsUnsettled, some('node', { role: 'worker', isOn: false, isReady: true })],
     text: '**Some of your users see errors.** The control plane needs about a minute to notice the dead worker.',
     speed: 10,
+  },
+  {
+    asserts: [some('pod', { app: 'shop', isOnDeadNode: true, status: 'Pending' })],
+    text: '**The new pod is stuck on the dead worker.** It was placed before anyone noticed, and is replaced after five minutes.',
+    speed: 40,
   },
   {
     asserts: [podIsStranded],
@@ -169,8 +173,13 @@ export const frontPage: Demo = {
       text: '**The control plane decides, and the workers run the shop.** Each dot is a request.',
     },
     {
+      after: ({ used }) => used.every((id) => CONTROL_PLANE.includes(id)),
       asserts: [allHostsOn, bothPodsServe],
       text: '**Everything works again.** Now try a worker’s switch, or delete one of the shop’s pods.',
+    },
+    {
+      asserts: [allHostsOn, bothPodsServe],
+      text: '**Everything works again.** Every node is on, and the shop has both of its pods.',
     },
   ],
 };

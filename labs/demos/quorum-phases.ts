@@ -102,7 +102,8 @@ const AT_REST: Phase = {
   asserts: isWhole,
   text: (scene) => {
     const { members, needed } = quorumOf(scene);
-    return `**${members === 2 ? 'Both' : `All ${members}`} etcd members are up.** A quorum needs ${needed}.`;
+    const all = members === 2 ? 'Both' : `All ${members}`;
+    return `**${all} etcd members are up.** A quorum needs ${needed}.`;
   },
 };
 

@@ -221,7 +221,7 @@ figure:
                   "text": "**The pod was evicted**, so its Deployment is starting a new one.",
                   "pods": [
                     {"name":"shop","status":"Running","isReady":true,"isRunning":true,"restarts":0,"isNew":false,"node":"worker-1","ip":"10.244.2.2"},
-                    {"name":"shop","status":"Terminating","isReady":false,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"},
+                    {"name":"shop","status":"Terminating","isReady":false,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2","isEvicted":true},
                     {"name":"shop","status":"ContainerCreating","isReady":false,"isRunning":false,"restarts":0,"isNew":true,"node":"worker-1"}
                   ],
                   "milestones": {"1":{"seconds":352}},

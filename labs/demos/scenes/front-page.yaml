@@ -150,14 +150,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**Some of your requests fail for a few seconds.** Your users don’t notice.",
+              "text": "**Some of your `kubectl` requests fail for a few seconds.** Your users don’t notice.",
               "speed": 3,
               "isGoalMet": false,
               "off": ["cp-3","worker-1/pod-2","worker-2/pod-2"],
               "panels": [
                 {
                   "atUs": 54580000,
-                  "text": "**Some of your requests fail for a few seconds.** Your users don’t notice.",
+                  "text": "**Some of your `kubectl` requests fail for a few seconds.** Your users don’t notice.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true},
@@ -463,14 +463,14 @@ figure:
           {
             "atMs": 0,
             "patch": {
-              "text": "**The control plane is starting again**, so `kubectl` doesn’t work yet. The shop still serves.",
-              "speed": 1.23,
+              "text": "**The control plane is starting again.** `kubectl` doesn’t work yet, but the shop still serves.",
+              "speed": 1.22,
               "isGoalMet": false,
               "off": ["worker-1/pod-2","worker-2/pod-2"],
               "panels": [
                 {
                   "atUs": 100830000,
-                  "text": "**The control plane is starting again**, so `kubectl` doesn’t work yet. The shop still serves.",
+                  "text": "**The control plane is starting again.** `kubectl` doesn’t work yet, but the shop still serves.",
                   "hosts": [
                     {"name":"lb","role":"balancer","isOn":true},
                     {"name":"cp-1","role":"control-plane","isOn":true},
@@ -506,11 +506,11 @@ figure:
             }
           },
           {
-            "atMs": 202,
+            "atMs": 205,
             "patch": {"panels":{"0":{"atUs":101080000,"components":{"3":{"status":"starting"},"4":{"status":"starting"},"5":{"status":"starting"},"6":{"status":"starting"}}}}}
           },
           {
-            "atMs": 810,
+            "atMs": 818,
             "patch": {
               "panels": {
                 "0": {
@@ -522,23 +522,23 @@ figure:
             }
           },
           {
-            "atMs": 1012,
+            "atMs": 1023,
             "patch": {
               "panels": {"0":{"atUs":102080000,"components":{"1":{"problem":null},"2":{"problem":null},"4":{"problem":null},"6":{"problem":null}},"backends":{"0":{"checks":1}}}}
             }
           },
-          {"atMs":1417,"patch":{"panels":{"0":{"atUs":102580000,"components":{"5":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":1620,"patch":{"panels":{"0":{"atUs":102830000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
-          {"atMs":2430,"patch":{"panels":{"0":{"atUs":103830000,"components":{"5":{"problem":null}}}}}},
+          {"atMs":1432,"patch":{"panels":{"0":{"atUs":102580000,"components":{"5":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":1637,"patch":{"panels":{"0":{"atUs":102830000,"components":{"3":{"status":"running","problem":"not ready"}}}}}},
+          {"atMs":2455,"patch":{"panels":{"0":{"atUs":103830000,"components":{"5":{"problem":null}}}}}},
           {
-            "atMs": 4127,
+            "atMs": 4151,
             "patch": {
-              "text": "**Everything works**, while the rest of the control plane starts up.",
-              "speed": 1.84,
+              "text": "**Everything works.** The rest of the control plane is still starting.",
+              "speed": 1.79,
               "panels": {
                 "0": {
                   "atUs": 104080000,
-                  "text": "**Everything works**, while the rest of the control plane starts up.",
+                  "text": "**Everything works.** The rest of the control plane is still starting.",
                   "components": {"0":{"problem":null},"3":{"problem":null}},
                   "backends": {"0":{"isUp":true,"checks":0}},
                   "verdicts": {"api":"works"}
@@ -546,11 +546,11 @@ figure:
               }
             }
           },
-          {"atMs":4535,"patch":{"panels":{"0":{"atUs":104830000,"backends":{"1":{"checks":1}}}}}},
-          {"atMs":4943,"patch":{"panels":{"0":{"atUs":105580000,"backends":{"2":{"checks":1}}}}}},
-          {"atMs":5623,"patch":{"panels":{"0":{"atUs":106830000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
+          {"atMs":4571,"patch":{"panels":{"0":{"atUs":104830000,"backends":{"1":{"checks":1}}}}}},
+          {"atMs":4991,"patch":{"panels":{"0":{"atUs":105580000,"backends":{"2":{"checks":1}}}}}},
+          {"atMs":5691,"patch":{"panels":{"0":{"atUs":106830000,"backends":{"1":{"isUp":true,"checks":0}}}}}},
           {
-            "atMs": 6031,
+            "atMs": 6111,
             "patch": {
               "text": "**Everything works again.** Now try a worker’s switch, or delete one of the shop’s pods.",
               "speed": 1,
@@ -561,22 +561,22 @@ figure:
           }
         ],
         "requests": [
-          {"atMs":607,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":607,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":1417,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":1417,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":2227,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
-          {"atMs":2227,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
-          {"atMs":4399,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":4399,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":4943,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":4943,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":5487,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":5487,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
-          {"atMs":6031,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
-          {"atMs":6031,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
+          {"atMs":614,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":614,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":1432,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":1432,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":2251,"kind":"api","hops":["you","lb/haproxy"],"error":"connection closed","panel":0},
+          {"atMs":2251,"kind":"app","hops":["users","worker-1/rules","pod/10.244.4.3"],"panel":0},
+          {"atMs":4431,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":4431,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":4991,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":4991,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":5551,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":5551,"kind":"api","hops":["you","lb/haproxy","cp-1/kube-apiserver","cp-1/etcd"],"panel":0},
+          {"atMs":6111,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
+          {"atMs":6111,"kind":"api","hops":["you","lb/haproxy","cp-3/kube-apiserver","cp-3/etcd"],"panel":0}
         ],
-        "durationMs": 6281,
+        "durationMs": 6361,
         "loop": [
           {"atMs":750,"kind":"app","hops":["users","worker-1/rules","pod/10.244.3.3"],"panel":0},
           {"atMs":750,"kind":"api","hops":["you","lb/haproxy","cp-2/kube-apiserver","cp-2/etcd"],"panel":0},

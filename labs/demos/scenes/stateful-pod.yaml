@@ -189,7 +189,7 @@ figure:
                 "0": {
                   "atUs": 405530000,
                   "text": "**db-0 is stuck.** It was evicted, but nothing confirms that it has stopped, so it won’t be replaced.",
-                  "pods": {"0":{"status":"Terminating","evictionUs":null}},
+                  "pods": {"0":{"status":"Terminating","evictionUs":null,"isEvicted":true}},
                   "milestones": {"1":{"seconds":355}}
                 }
               }
@@ -296,7 +296,7 @@ figure:
                   "etcd": {"members":1,"available":1,"needed":1,"hasQuorum":true},
                   "backends": [],
                   "verdicts": {},
-                  "pods": [{"name":"db-0","status":"Terminating","isReady":false,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2"}],
+                  "pods": [{"name":"db-0","status":"Terminating","isReady":false,"isRunning":false,"restarts":0,"isNew":false,"node":"worker-2","ip":"10.244.1.2","isEvicted":true}],
                   "rules": [],
                   "wantedPods": 1,
                   "milestones": [{"label":"Node is NotReady","seconds":54},{"label":"Pod is evicted","seconds":355},{"label":"New pod is ready"}]
@@ -307,7 +307,7 @@ figure:
           {"atMs":504,"patch":{"panels":{"0":{"atUs":419830000}}}},
           {"atMs":1008,"patch":{"panels":{"0":{"atUs":422080000}}}},
           {"atMs":1512,"patch":{"panels":{"0":{"atUs":424330000}}}},
-          {"atMs":1736,"patch":{"panels":{"0":{"atUs":425330000,"pods":{"0":{"status":"ContainerCreating","isNew":true,"node":"worker-1","ip":null}}}}}},
+          {"atMs":1736,"patch":{"panels":{"0":{"atUs":425330000,"pods":{"0":{"status":"ContainerCreating","isNew":true,"node":"worker-1","ip":null,"isEvicted":null}}}}}},
           {
             "atMs": 2016,
             "patch": {

@@ -168,6 +168,7 @@ function describePod(pod: PodState, readyUs: number): FigurePod {
     ...(node !== undefined && { node }),
     ...(ip !== undefined && { ip }),
     ...(evictionUs !== undefined && { evictionUs }),
+    ...(pod.isEvicted && { isEvicted: true }),
   };
 }
 

@@ -117,7 +117,7 @@ export interface FigureHost extends Pick<MachineSnapshot, 'isOn' | 'name' | 'rol
 
 export interface FigurePod extends Pick<
   PodState,
-  'evictionUs' | 'ip' | 'isReady' | 'isRunning' | 'node' | 'restarts' | 'status'
+  'evictionUs' | 'ip' | 'isEvicted' | 'isReady' | 'isRunning' | 'node' | 'restarts' | 'status'
 > {
   /** Without a generated suffix. */
   readonly name: string;

@@ -58,11 +58,12 @@ function drawPlane(panel: Panel, area: Rect): Box {
   };
 }
 
-/** A node is as healthy as its etcd member. */
+/** A node works once its etcd member does, and the load balancer uses its API server. */
 function drawNode(panel: Panel, host: FigureHost, card: Rect): Part {
   const { available, hasQuorum, members } = panel.frame.etcd;
   const member = findComponent(panel, host.name, 'etcd');
-  const isStarting = host.isOn && member.status !== 'running';
+  const isUsed = panel.frame.backends.some((server) => server.host === host.name && server.isUp);
+  const isStarting = host.isOn && (member.status !== 'running' || (hasQuorum && !isUsed));
   const { status, tone } = describeComponent(
     panel,
     isStarting ? { ...member, status: 'starting' } : member,

@@ -1,5 +1,6 @@
 // Plays the front page's figure, and checks that each of its sentences is true when it's shown.
 import { expect, test } from 'vitest';
+import { frontPage } from '../../../labs/demos/front-page.ts';
 import { podsOf } from '../../../labs/demos/shop.ts';
 import type { DemoRun } from '../../../labs/host/demo/index.ts';
 import { playControls } from '../../../labs/host/demo/figure.ts';
@@ -37,7 +38,7 @@ test('the cluster survives losing one control-plane node, and the shop survives 
   expect(watch(run, 5)).toEqual({ api: 0, app: 0 });
 
   use(run, first![0]!);
-  says(run, /Some of your requests fail/);
+  says(run, /Some of your `kubectl` requests fail/);
   const failover = watch(run, 20);
   expect([failover.api! > 0, failover.app]).toEqual([true, 0]);
   says(run, /still works/);
@@ -69,6 +70,11 @@ test('the cluster survives losing one control-plane node, and the shop survives 
   expect(namesOf(run), 'the refused deletion never happens').toEqual(names);
   for (const name of names) expect(shell(run, `kubectl get pod ${name}`).code).toBe(0);
   expectReplaced(run, podsIn(run)[0]!.node!, 1);
+});
+
+test('each sentence starts with a whole one, because the page gives that its own line', () => {
+  const texts = frontPage.phases.map(({ text }) => text);
+  expect(texts.filter((text) => !/^\*\*[^*]+\.\*\* /.test(`${text}`))).toEqual([]);
 });
 
 test('a pod is replaced from any place that has one', async () => {

@@ -20,11 +20,11 @@ export interface PodRow {
 }
 
 export function describePod({ frame, view }: Panel, pod: FigurePod): [Tone, TextVariants?] {
-  const { isNew, isReady, isRunning, node, restarts, status } = pod;
+  const { isEvicted, isNew, isReady, isRunning, node, restarts, status } = pod;
   if (status === 'Deleted') return ['gone', ['deleted']];
   const isHostOff = frame.hosts.some(({ isOn, name }) => name === node && !isOn);
   if (status === 'Terminating')
-    return isHostOff ? ['off', [status, 'evicted']] : ['pending', [status, 'ending']];
+    return [isHostOff ? 'off' : 'pending', [status, isEvicted ? 'evicted' : 'ending']];
   if (isHostOff) return ['off', ['down']];
   if (node === undefined) return ['pending', ['Pending']];
   if (isNew && !isReady && restarts === 0) return ['pending', ['starting']];
