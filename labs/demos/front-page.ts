@@ -39,6 +39,11 @@ const podIsStarting = some('pod', {
   isOnDeadNode: false,
 });
 const podIsStranded = some('pod', { app: 'shop', isOnDeadNode: true, isTerminating: false });
+const survivesOneNode = [
+  exactly(1, 'host', { role: 'control-plane', isOn: false }),
+  allWorkersOn,
+  bothPodsServe,
+];
 const STARTING_AGAIN = {
   text: '**The control plane is starting again.** `kubectl` doesn’t work yet, but the shop still serves.',
   speed: 5,
@@ -160,12 +165,13 @@ export const frontPage: Demo = {
     ...withoutControlPlane,
     ...withoutWorker,
     {
-      asserts: [
-        exactly(1, 'host', { role: 'control-plane', isOn: false }),
-        allWorkersOn,
-        bothPodsServe,
-      ],
+      after: ({ used }) => used.length === 1,
+      asserts: survivesOneNode,
       text: '**Everything still works.** The control plane needs only two of its three nodes.',
+    },
+    {
+      asserts: survivesOneNode,
+      text: '**Everything works.** The control plane needs only two of its three nodes.',
     },
     {
       after: isUnused,

@@ -76,7 +76,7 @@ function formatPlainly(obstacle: Obstacle): string {
     case 'election':
       return 'the control plane is choosing a new leader';
     case 'dead-backends':
-      return `your requests still go to ${formatHosts(obstacle.hosts)}`;
+      return `\`kubectl\` still tries ${formatHosts(obstacle.hosts)}`;
     case 'dead-node':
       return `traffic still goes to ${obstacle.host}, which is off`;
     case 'nodes-off':
