@@ -5,7 +5,7 @@ import { formatHosts } from './wording.ts';
 
 type Sentences = { readonly [Kind in EventFact['kind']]: (fact: FactOf<Kind>) => string };
 
-/** A wait of this length or more is told in minutes. */
+/** A wait of this length or more is shown in minutes. */
 export const EXACT_SECONDS_MAX = 90;
 const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 

@@ -50,7 +50,8 @@ export function* explainEvent(lab: Timeline, atUs: number, subject: string): Hos
   const events = entry?.events.filter((one) => one.subject === subject) ?? [];
   const event = events.findLast(({ label }) => label) ?? events.at(-1);
   if (!history || !event) throw new OutOfReach('The history has no such event at that time.');
-  const [live, query] = [worldOf(lab), queryOf(event.fact)];
+  const live = worldOf(lab);
+  const query = queryOf(event.fact);
   const rerun = yield* lab.rerun(atUs);
   const [question, finding] = (yield* account({ ...event, atUs, history, live, rerun })) ?? [];
   const world = yield* worldAt(rerun, atUs);

@@ -178,7 +178,8 @@ export function observeObject(world: World, object: KubeObject): Finding | undef
   );
   if (!state) return undefined;
   const { desired = 0, job, name, problem, ready } = state;
-  const [title, place] = [capitalize(describeObject(object)), `${kind}/${name}`];
+  const title = capitalize(describeObject(object));
+  const place = `${kind}/${name}`;
   if (problem) return { text: `${title} reports ${problem}.`, place, otherwise };
   if (!job && ready < desired)
     return { text: `${title} has ${ready} of ${desired} pods ready.`, place, otherwise };

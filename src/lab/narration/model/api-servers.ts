@@ -15,7 +15,8 @@ export function* apiServerFaults({ scene, sinceUs = 0 }: Moment): Generator<Sent
   const killed = histories.filter(({ outages }) =>
     outages.some(({ isOutOfMemory, startUs }) => isOutOfMemory && startUs > sinceUs),
   );
-  const [about, tone] = [{ kind: 'load' }, 'bad'] as const;
+  const about = { kind: 'load' } as const;
+  const tone = 'bad';
   if (full.length > 0) {
     const lead = `${formatServers(full, 'is', 'are')} nearly out of memory`;
     const hasMoved = killed.length === 1 && full.every(({ host }) => host !== killed[0]!.host);

@@ -181,7 +181,8 @@ export function* componentFaults(moment: Moment): Generator<Sentence> {
       hosts: alike.map(({ host }) => host),
       condition,
     } as const;
-    const [hosts, state] = [formatHosts(about.hosts), formatCondition(condition)];
+    const hosts = formatHosts(about.hosts);
+    const state = formatCondition(condition);
     const lead =
       name === 'kube-apiserver' && condition === 'cert expired'
         ? `The API server certificate has expired on ${hosts}`

@@ -28,7 +28,8 @@ export function* missingParts(moment: Moment): Generator<Sentence> {
   const components = componentsOf(scene);
   const joining = scene.machines.find(({ isJoining }) => isJoining);
   const rest = 'The diagram fills in as components start.';
-  const [about, tone] = [{ kind: 'setup' }, 'waiting'] as const;
+  const about = { kind: 'setup' } as const;
+  const tone = 'waiting';
   if (joining) yield { about, lead: `kubeadm is setting up ${joining.name}`, rest, tone };
   const lacksNetwork = components.some(({ problem }) => problem === 'no CNI yet');
   const initialized = formatOperated(moment, 'init') && describeOperation(moment);
