@@ -1,6 +1,7 @@
 // `npm run bench`: prints each figure as a line of JSON, and then a summary on stderr. The exit
 // code is 1 if a figure failed or couldn't be measured, and 2 if the command can't run as given.
 // docs/performance.md describes the options, and tests/bench/ has the workloads.
+import { commandWorkloads } from '../../tests/bench/command-workloads.ts';
 import { nodeWorkloads } from '../../tests/bench/node-workloads.ts';
 import { check, updateBaseline } from '../../tests/bench/runner/check.ts';
 import { parseOptions, select, UsageError } from '../../tests/bench/runner/options.ts';
@@ -19,7 +20,7 @@ try {
 
 async function run(args: readonly string[]): Promise<Verdict[]> {
   const options = parseOptions(args);
-  const all = [...nodeWorkloads, ...siteWorkloads];
+  const all = [...nodeWorkloads, ...siteWorkloads, ...commandWorkloads];
   const selected = select(all, options);
   if (options.against === undefined) {
     return options.isUpdate ? updateBaseline(selected, all) : check(selected);

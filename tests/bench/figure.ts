@@ -23,6 +23,8 @@ export interface Figure {
   readonly dependsOnNode?: boolean;
   /** `--against` compares the figure by default, or only if a word selects it. */
   readonly compare?: 'always' | 'if-selected';
+  /** `--against` takes one pair, because a run takes minutes or always gives the same value. */
+  readonly isMeasuredOnce?: boolean;
 }
 
 /** `slow` is throttled: see measures/slow-site.ts. */
@@ -39,15 +41,21 @@ export interface Workload {
   readonly inChromium?: { readonly connection?: Connection } & (
     { readonly chapter: Chapter } | { readonly sample: (place: BrowserSite) => Promise<number> }
   );
-  /** Imports its code when called, so that the tables load without the simulator. */
-  readonly measure: () => Promise<Readings>;
+  /**
+   * Imports its code when called, so that the tables load without the simulator.
+   * @param checkout the folder of the checkout that's being measured
+   */
+  readonly measure: (checkout: string) => Promise<Readings>;
 }
 
 /** A workload with one figure. */
-export function single(figure: Omit<Figure, 'reading'>, measure: () => Promise<number>): Workload {
+export function single(
+  figure: Omit<Figure, 'reading'>,
+  measure: (checkout: string) => Promise<number>,
+): Workload {
   return {
     id: figure.id,
     figures: [{ ...figure, reading: 'value' }],
-    measure: async () => ({ value: await measure() }),
+    measure: async (checkout) => ({ value: await measure(checkout) }),
   };
 }

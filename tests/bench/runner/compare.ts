@@ -17,10 +17,11 @@ export function compare(workloads: Workload[], against: string, runs: number): P
     for (const workload of workloads) {
       for (const figure of workload.figures) {
         try {
-          if (!workload.needsSite) verdicts.push(await inNode(workload, figure, checkout, runs));
-          else if ((isBuilt ??= buildSite(root))) {
-            verdicts.push(await inChromium(workload, figure, checkout, runs));
-          } else throw new Error('the site failed to build');
+          if (workload.needsSite && !(isBuilt ??= buildSite(root))) {
+            throw new Error('the site failed to build');
+          }
+          const sample = workload.inChromium ? inChromium : inNode;
+          verdicts.push(await sample(workload, figure, checkout, runs));
         } catch (error) {
           verdicts.push({ id: figure.id, status: 'failed', note: (error as Error).message });
         }

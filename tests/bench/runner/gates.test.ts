@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import recorded from '../baseline.json' with { type: 'json' };
+import { commandWorkloads } from '../command-workloads.ts';
 import type { Figure } from '../figure.ts';
 import { nodeWorkloads } from '../node-workloads.ts';
 import { siteWorkloads } from '../site-workloads.ts';
@@ -9,7 +10,7 @@ import { formatSummary, judge, judgePairs } from './verdict.ts';
 
 const figure: Figure = { id: 'one', name: 'One', unit: 'ms', reading: 'value' };
 const baseline = { node: 24, values: { one: 1_000 } };
-const workloads = [...nodeWorkloads, ...siteWorkloads];
+const workloads = [...nodeWorkloads, ...siteWorkloads, ...commandWorkloads];
 
 test.each<[Partial<Figure>, value: number, status: string, limit?: number]>([
   [{ marginPercent: 5 }, 1_050, 'ok', 1_050],
@@ -74,6 +75,11 @@ describe('against another build', () => {
   test('a burst of load passes after more runs, and a lasting slowdown fails', async () => {
     expect(await compare([300, 300, 100, 100, 100, 100])).toMatchObject({ status: 'ok' });
     expect(await compare([150, 150, 100, 150, 150, 150])).toMatchObject({ status: 'failed' });
+  });
+
+  test('a figure that is measured once gets one pair, even if that fails', async () => {
+    const once = await compare([150, 100, 100, 100, 100, 100], { isMeasuredOnce: true });
+    expect(once).toMatchObject({ status: 'failed', slowdown: 1.5, order: ['ours', 'theirs'] });
   });
 
   test('a rate fails when it falls', async () => {

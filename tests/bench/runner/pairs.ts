@@ -22,6 +22,10 @@ export async function measurePairs(
       pairs.push(pair);
     }
   };
+  if (figure.isMeasuredOnce) {
+    await measureUntil(1);
+    return pairs;
+  }
   await measureUntil(runs);
   if (judgePairs(figure, pairs).status === 'failed') await measureUntil(3 * runs);
   return pairs;

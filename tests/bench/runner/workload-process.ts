@@ -5,8 +5,10 @@
 import { registerHooks } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { commandWorkloads } from '../command-workloads.ts';
 import { enableProfiler } from '../measures/profiler.ts';
 import { nodeWorkloads } from '../node-workloads.ts';
+import { root } from './checkouts.ts';
 
 const { values, positionals } = parseArgs({
   options: { profile: { type: 'boolean' }, checkout: { type: 'string' } },
@@ -15,11 +17,12 @@ const { values, positionals } = parseArgs({
 const hasId = ({ id }: { id: string }): boolean => id === positionals[0];
 // The site's table imports build tools, which would count toward the heap budget.
 const workload =
-  nodeWorkloads.find(hasId) ?? (await import('../site-workloads.ts')).siteWorkloads.find(hasId)!;
+  [...nodeWorkloads, ...commandWorkloads].find(hasId) ??
+  (await import('../site-workloads.ts')).siteWorkloads.find(hasId)!;
 
 if (values.checkout !== undefined) useSimulatorOf(values.checkout);
 if (values.profile) enableProfiler();
-console.log(JSON.stringify(await workload.measure()));
+console.log(JSON.stringify(await workload.measure(values.checkout ?? root)));
 
 /** Takes what the benchmarks import from another checkout, so both sides run the same workload. */
 function useSimulatorOf(checkout: string): void {
