@@ -69,12 +69,32 @@ function handleClick(root: HTMLElement, event: Event): void {
     return void button.toggleAttribute('data-wanted', true);
   }
 
-  if (button.role === 'switch') button.ariaChecked = `${button.ariaChecked !== 'true'}`;
-  if (root.dataset['state'] === undefined)
-    setText(root.querySelector('.q-demo-clock')!, 'Loading…');
+  if (root.dataset['state'] === undefined) showEarlyPress(root, button);
   root.toggleAttribute('data-queued', true);
   openDemo(root, { control, tool });
   if (tool === 'action') revealPicture(root);
+}
+
+/** Stands in for figure-view.ts until the player has loaded. */
+function showEarlyPress(root: HTMLElement, button: HTMLElement): void {
+  setText(root.querySelector('.q-demo-clock')!, 'Loading…');
+  if (button.matches('[data-control], [data-tool=action]'))
+    root.toggleAttribute('data-behind', true);
+  if (button.role !== 'switch') return;
+  // The first press keeps the position that the drawing has.
+  button.dataset['pressed'] ??= button.ariaChecked!;
+  button.ariaChecked = `${button.ariaChecked !== 'true'}`;
+}
+
+/** A failed download loses the presses that waited for it. */
+function undoEarlyPresses(root: HTMLElement): void {
+  root.removeAttribute('data-behind');
+  root.removeAttribute('data-queued');
+  root.querySelector('[data-wanted]')?.removeAttribute('data-wanted');
+  for (const button of root.querySelectorAll<HTMLElement>('[data-pressed]')) {
+    button.ariaChecked = button.dataset['pressed']!;
+    button.removeAttribute('data-pressed');
+  }
 }
 
 /** On a phone, the button can be in view while the top of its picture isn't. */
@@ -108,8 +128,7 @@ function showFailure(root: HTMLElement, error: unknown): void {
   recordings.delete(root);
   unpackOutcome(root);
   root.dataset['state'] = 'failed';
-  root.removeAttribute('data-queued');
-  root.querySelector('[data-wanted]')?.removeAttribute('data-wanted');
+  undoEarlyPresses(root);
   reportFailure('The figure', error, root.dataset['recording']!, retryFailed);
 }
 

@@ -1,6 +1,6 @@
 /* What a reader of a demo waits for, and what a moving figure costs. */
 import { single, type Workload } from './figure.ts';
-import type { Source } from './measures/demo.ts';
+import type { Source, Until } from './measures/demo.ts';
 import type { BrowserSite } from './measures/lab-in-chromium.ts';
 import { median } from './measures/median.ts';
 import { inChromium } from './wait-workloads.ts';
@@ -41,17 +41,19 @@ function firstFigure(page: string, address: string): Workload {
   };
 }
 
-function switchTime(source: Source, isEarly: boolean): Workload {
+function switchTime(source: Source, isEarly: boolean, until: Until = 'host'): Workload {
   const when = isEarly ? 'as the page loads' : 'after ten seconds';
+  const isHost = until === 'host';
+  const end = isHost ? 'its host is drawn off' : 'the cluster has caught up';
   const figure = {
-    id: `demo-switch-${source}-${isEarly ? 'early' : 'settled'}`,
-    name: `a quick answer’s ${source} switch, clicked ${when}, until its host is drawn off`,
+    id: `demo-${isHost ? 'switch' : 'result'}-${source}-${isEarly ? 'early' : 'settled'}`,
+    name: `a quick answer’s ${source} switch, clicked ${when}, until ${end}`,
     unit: 'ms',
-    compare: 'if-selected',
-    ...(!isEarly && { target: RESPONSE_TARGET_MS }),
+    compare: source === 'live' && isEarly && isHost ? 'always' : 'if-selected',
+    ...((isHost || !isEarly) && { target: RESPONSE_TARGET_MS }),
   } as const;
   const sample = async (place: BrowserSite): Promise<number> =>
-    (await import('./measures/demo.ts')).switchTime(place, source, isEarly);
+    (await import('./measures/demo.ts')).switchTime(place, source, isEarly, until);
   const measure = async (): Promise<number> => median(await inChromium(sample, RUNS));
   return { ...single(figure, measure), inChromium: { sample } };
 }
@@ -82,5 +84,6 @@ export const demoWorkloads: Workload[] = [
   ...(['recorded', 'live'] as const).flatMap((source) =>
     [true, false].map((isEarly) => switchTime(source, isEarly)),
   ),
+  ...[true, false].map((isEarly) => switchTime('live', isEarly, 'result')),
   script,
 ];

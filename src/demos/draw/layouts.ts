@@ -1,6 +1,7 @@
 /* What a figure's frame looks like at each width. The build and the page both use this. */
 import type { FigureFrame, FigureRecording } from '../../../labs/host/protocol/figure.ts';
 import type { FigureRequest, TrafficView } from '../../../labs/host/protocol/figure.ts';
+import { bottom, right } from '../../diagram/shapes/geometry.ts';
 import { drawTraffic, type TrafficDrawing } from '../../diagram/traffic/index.ts';
 
 export type Declared = Pick<FigureRecording, 'controls' | 'draws' | 'panels'>;
@@ -31,19 +32,43 @@ export function drawPanel(
   });
 }
 
+/** Styles that have an inset for each layout. */
+export interface ControlPlace {
+  readonly button: string;
+  /** The card of a switch's host or zone. */
+  readonly host: string;
+}
+
 /**
- * The style that puts a control on its host or pod in each layout, or '' if it has no place. A
- * layout never depends on health, so the places hold for every frame.
+ * Puts a control on its host or pod, unless it has no place. A layout never depends on health, so
+ * the places hold for every frame.
  */
-export function placeControl(figure: Declared, frame: FigureFrame, control: string): string {
-  if (frame.step) return '';
+export function placeControl(
+  figure: Declared,
+  frame: FigureFrame,
+  control: string,
+): ControlPlace | undefined {
+  if (frame.step) return undefined;
   const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
-  const styles = listWidths(figure).flatMap(([name, width]) => {
-    const { height, places } = drawPanel(figure, frame, 0, width);
+  let button = '';
+  let host = '';
+  for (const [name, width] of listWidths(figure)) {
+    const { boxes, height, places } = drawPanel(figure, frame, 0, width);
     const [x, y] = places[control] ?? [];
-    return x && y ? `--${name}: ${percent(y / height)} ${percent(1 - x / width)} auto auto` : [];
-  });
-  return styles.join(';');
+    if (!x || !y) return undefined;
+    button += `--${name}: ${percent(y / height)} ${percent(1 - x / width)} auto auto;`;
+
+    const card = boxes.find(({ id, kind }) => id === control && kind === 'card');
+    if (!card) continue;
+    const insets = [
+      card.y / height,
+      1 - right(card) / width,
+      1 - bottom(card) / height,
+      card.x / width,
+    ];
+    host += `--${name}: ${insets.map(percent).join(' ')};`;
+  }
+  return { button, host };
 }
 
 /** The time of a panel's cluster. */

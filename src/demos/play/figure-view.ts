@@ -8,6 +8,7 @@ import { timeOf, type Still } from '../draw/layouts.ts';
 import Sentence from '../draw/Sentence.tsx';
 import type { DrawingProps } from '../draw/TrafficDrawing.tsx';
 import { linkToRun } from '../playground-link.ts';
+import { CATCHING_UP } from './playback.ts';
 import { showProgress, type Progress } from './progress-bar.ts';
 
 export interface Shown {
@@ -27,6 +28,8 @@ export interface Shown {
   readonly isStopped: boolean;
   /** The switches are ahead of the drawing, which waits for the live cluster. */
   readonly isBehind: boolean;
+  /** The controls that have been used since `now`, in order. */
+  readonly pending: readonly string[];
   readonly canStep: { readonly back: boolean; readonly next: boolean };
 }
 
@@ -69,23 +72,27 @@ export class FigureView {
     if (shown.action !== before?.action)
       this.#render('action', h(Sentence, { text: shown.action }));
     if (!shown.isBehind) void this.#link(shown);
+    if (before) this.#announce(shown, before);
     // The HTML has the first frame. Only a drawing with steps needs its script to fit its room.
     const isInHtml = !before && shown.isAtStart && !still.frame.step;
     if (still === earlier || isInHtml) return;
 
-    const text = this.#textOf(still);
     this.#render('drawing', h(this.#Drawing, { figure: this.#figure, still }));
-    this.#render('text', h(Sentence, { text }));
-    if (earlier && text !== this.#textOf(earlier))
-      announce(
-        text.replaceAll('**', ''),
-        still.frame.step ? 'explanation' : 'cluster',
-        this.#root.id,
-      );
+    this.#render('text', h(Sentence, { text: this.#textOf(still) }));
+  }
+
+  /** A sentence replaces one that's still waiting, so a quick cluster's catching up isn't heard. */
+  #announce(shown: Shown, before: Shown): void {
+    const read = ({ isBehind, now, past }: Shown): string =>
+      isBehind ? CATCHING_UP : this.#textOf(past?.still ?? now);
+    const text = read(shown);
+    if (text === read(before)) return;
+    const kind = shown.now.frame.step ? 'explanation' : 'cluster';
+    announce(text.replaceAll('**', ''), kind, this.#root.id);
   }
 
   #setControls(shown: Shown, { frame }: Still): void {
-    const { canStep, clock, isActionDue, isBehind, isStopped, now, past } = shown;
+    const { canStep, clock, isActionDue, isBehind, isStopped, now, past, pending } = shown;
     const root = this.#root;
     root.toggleAttribute('data-done', now.frame.isGoalMet);
     root.toggleAttribute('data-stepping', canStep.next);
@@ -106,7 +113,10 @@ export class FigureView {
       const isOff = frame.off.includes(control.dataset['control']!);
       const isSwitch = control.role === 'switch';
       control.setAttribute('aria-disabled', `${past !== undefined || (isOff && !isSwitch)}`);
-      if (isSwitch && !isBehind) control.setAttribute('aria-checked', `${!isOff}`);
+      if (!isSwitch) continue;
+      const presses = pending.filter((id) => id === control.dataset['control']).length;
+      control.setAttribute('aria-checked', `${presses % 2 === 0 ? !isOff : isOff}`);
+      control.toggleAttribute('data-pressed', presses > 0);
     }
   }
 

@@ -20,6 +20,10 @@ export class LiveRun implements Source {
   readonly waitMs = Infinity;
   runs: readonly DemoRecord[] = [];
   isIdle = false;
+  /** The controls that have been used since it took over, in order. */
+  uses: readonly string[] = [];
+  /** The last of those, which `still` doesn't have yet. */
+  pending: readonly string[] = [];
   readonly #send: Send;
   readonly #events: LiveEvents;
   /** Empty until it takes over. */
@@ -28,7 +32,6 @@ export class LiveRun implements Source {
   #recent: Still['requests'] = [];
   #due: Launch[] = [];
   #sent = 0;
-  #handled = 0;
   #followed = '';
   #rate = 0;
 
@@ -43,7 +46,7 @@ export class LiveRun implements Source {
 
   /** Whether a use has yet to show. */
   get isBehind(): boolean {
-    return this.hasTakenOver && this.#handled < this.#sent;
+    return this.pending.length > 0;
   }
 
   get still(): Still {
@@ -56,6 +59,7 @@ export class LiveRun implements Source {
     if (key !== this.#followed) this.#send({ action: 'follow', log });
     this.#followed = key;
     this.#stills = [];
+    this.uses = this.pending = [];
   }
 
   /**
@@ -71,6 +75,8 @@ export class LiveRun implements Source {
     this.#followed = '';
     this.#recent = this.#due = [];
     this.isIdle = false;
+    this.uses = [...this.uses, control];
+    this.pending = [...this.pending, control];
     this.#sent++;
     this.#send({ action: 'use', control, ...(source !== undefined && { source }) });
   }
@@ -100,8 +106,7 @@ export class LiveRun implements Source {
 
   #receive(reply: DemoReply): void {
     if (reply.type === 'demo-failed') return this.#events.onFailure(reply.message);
-    this.#handled = reply.handled;
-    if (this.hasTakenOver && !this.isBehind) this.#show(reply);
+    if (this.hasTakenOver && reply.handled >= this.#sent) this.#show(reply);
   }
 
   #show({ frame, isIdle, requests, run }: LiveFrame): void {
@@ -112,6 +117,7 @@ export class LiveRun implements Source {
     ];
     this.#due = [...this.#due, ...requests.map((request) => ({ request, frame, lateMs: 0 }))];
     this.runs = [run];
+    this.pending = [];
     this.isIdle = isIdle;
     this.#events.onFrame();
   }

@@ -16,6 +16,7 @@ const STILL_REQUESTS = 3;
 
 export const SKIP = 'Skip to the result';
 export const START_AGAIN = 'Start again';
+export const CATCHING_UP = 'The cluster is catching up with your change…';
 
 type Request = Omit<FigureRequest, 'atMs'>;
 

@@ -41,8 +41,6 @@ export class Player implements RuleRunner {
   readonly #view: FigureView;
   readonly #options: PlayerOptions;
   #live: LiveRun | undefined;
-  /** The latest control that needed the live cluster. */
-  #liveControl = '';
   #edit: Edit | undefined;
   /** Until the reader's next action. */
   #hasLiveFailed = false;
@@ -115,7 +113,6 @@ export class Player implements RuleRunner {
     if (this.#isRecorded(control) || this.#trialMove?.uses.join() === control) return this.press();
     if (this.#edit) this.#edit.moves = undefined;
     withdrawFailure();
-    this.#liveControl = control;
     this.#restart(() => this.#connect().use(control, this.#playback));
   }
 
@@ -194,12 +191,15 @@ export class Player implements RuleRunner {
 
   /** The recording plays on from where the cluster took over. The next use starts a new one. */
   #handleLiveFailure(message: string): void {
-    const wasNeeded = this.#takenOver !== undefined;
+    const uses = this.#takenOver?.uses;
     const edit = this.#edit;
     this.#live = this.#edit = undefined;
-    if (!wasNeeded) return;
+    if (!uses) return;
     this.#restart(() => (this.#hasLiveFailed = true));
-    explainFailure(message, () => (edit ? this.runEdit(edit.source) : this.use(this.#liveControl)));
+    explainFailure(message, () => {
+      if (edit) this.runEdit(edit.source);
+      else for (const control of uses) this.use(control);
+    });
   }
 
   #restart(change: () => void, held?: 'step'): void {
@@ -247,6 +247,7 @@ export class Player implements RuleRunner {
       clock: this.#describeClock(source),
       isStopped: this.isStopped,
       isBehind: live?.isBehind === true,
+      pending: live?.pending ?? [],
       canStep: {
         back: hasSteps && frameIndex > 0,
         next: hasSteps && frameIndex < playback.clip.frames.length - 1,

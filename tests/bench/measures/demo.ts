@@ -13,6 +13,7 @@ const SETTLES_MS = 10_000;
 const SPAN_MS = 10_000;
 
 export type Source = keyof typeof HOSTS;
+export type Until = 'host' | 'result';
 
 /** From navigation until the first figure's first dot moves, and from a press to its effect. */
 export async function firstFigureTimes(
@@ -54,27 +55,32 @@ async function timePress(root: HTMLElement): Promise<number> {
 }
 
 /**
- * From a click on a quick answer's switch until the drawing has its host off. It uses only what
- * the page also had at 9e5be51b, so `--against` can compare the two.
+ * From a click on a quick answer's switch until the figure has its host off. It also accepts what
+ * the page had at 9e5be51b, so `--against` can compare the two.
+ *
+ * @param until `result` waits for the cluster's own frame, and not for the host alone
  */
 export async function switchTime(
   place: BrowserSite,
   source: Source,
   isEarly: boolean,
+  until: Until,
 ): Promise<number> {
   const page = await newWindow(place);
   await page.goto(place.origin + ANSWER);
   if (!isEarly) await page.waitForTimeout(SETTLES_MS);
-  const ms = await switchOff(page.locator('#demo-two-nodes'), HOSTS[source]);
+  const ms = await switchOff(page.locator('#demo-two-nodes'), HOSTS[source], until);
   await page.close();
   return ms;
 }
 
-function switchOff(demo: Locator, host: string): Promise<number> {
+function switchOff(demo: Locator, host: string, until: Until): Promise<number> {
   return demo.evaluate(
-    async (root, [id, mark]) => {
+    async (root, [id, mark, awaited]) => {
       const isOff = new RegExp(`${id}(:| is) powered off`);
+      const power = root.querySelector(`[data-control=${id}] + .q-host-power > .if-off`);
       const isDrawn = (): boolean =>
+        (awaited === 'host' && power?.checkVisibility()) ||
         [...root.querySelectorAll('.q-demo-live [role=img]')].some(({ ariaLabel }) =>
           isOff.test(ariaLabel ?? ''),
         );
@@ -86,7 +92,7 @@ function switchOff(demo: Locator, host: string): Promise<number> {
       await new Promise((resolve) => setTimeout(resolve));
       return performance.now() - startTime;
     },
-    [host, MARK],
+    [host, MARK, until],
   );
 }
 
@@ -118,7 +124,7 @@ export async function demoBlock(place: BrowserSite): Promise<number> {
   const page = await newWindow(place);
   await page.goto(place.origin + ANSWER);
   await startTracing(place.browser);
-  await switchOff(page.locator('#demo-two-nodes'), HOSTS.live);
+  await switchOff(page.locator('#demo-two-nodes'), HOSTS.live, 'result');
   await page.locator('#demo-two-nodes[data-done]').waitFor();
   return longestTask(place.browser, page, MARK);
 }

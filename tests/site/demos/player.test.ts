@@ -222,6 +222,18 @@ test('a cluster that fails when it’s needed is reported, and the recording pla
   expect(sendFrame(1)).toBe(page.shown.now.frame);
 });
 
+test('a retry makes every press that the failed cluster had been given', () => {
+  const { player } = open();
+  const controls = ['worker-1', 'worker-2', 'worker-1'];
+  for (const control of controls) player.use(control);
+  page.reply({ type: 'demo-failed', id, message: 'offline' });
+  expect(page.shown.pending).toEqual([]);
+  page.explainFailure.mock.calls[0]![1]();
+  expect(page.shown.pending).toEqual(controls);
+  sendFrame(controls.length);
+  expect(page.shown.pending).toEqual([]);
+});
+
 test('slow motion stretches the recording and the live cluster, from the moment it’s chosen', () => {
   let rate = 1;
   const { player } = open(undefined, () => rate);
