@@ -34,13 +34,21 @@ export function parseRules(css: string): Rule[] {
   return rules.sort((a, b) => a.specificity - b.specificity);
 }
 
-/** An element's style with every `var()` and `color-mix()` resolved. All properties inherit. */
-export function computeStyle(element: SvgElement, rules: readonly Rule[], inherited: Style): Style {
+/**
+ * An element's style with every `var()` and `color-mix()` resolved. All properties inherit.
+ * @param theme the root's variables, which are too many to copy into every element's style
+ */
+export function computeStyle(
+  element: SvgElement,
+  rules: readonly Rule[],
+  inherited: Style,
+  theme: Style = {},
+): Style {
   const own: Style = {};
   for (const rule of rules) if (rule.matches(element)) Object.assign(own, rule.style);
   const resolve = (value: string): string => {
     const next = value.replace(/var\(([\w-]+)(?:,\s*([^()]*))?\)/g, (_, name, fallback = '') =>
-      name in own ? resolve(own[name]!) : (inherited[name] ?? fallback),
+      name in own ? resolve(own[name]!) : (inherited[name] ?? theme[name] ?? fallback),
     );
     return next === value ? mixColours(value) : resolve(next);
   };

@@ -19,23 +19,23 @@ const TEXT = /^(?:fill|font-size|font-weight|text-anchor|opacity)$/;
 const rules = parseRules(linesCss + diagramCss + ringCss + tokensCss);
 // Rewrite both themes' selectors to `html`. The light theme is declared last, so it then wins.
 const themeRules = parseRules(tokensCss.replace(/:root(\[.*?\])?/g, 'html'));
+const theme = computeStyle({ tag: 'html', attributes: {}, children: [] }, themeRules, {});
+const rootStyle = pick(theme, /^(?!--)/);
 
 /** The shapes of the first `<svg>` in `markup` with their styles applied, and its `viewBox`. */
 export function flattenSvg(markup: string): { shapes: string; area: Rect; theme: Style } {
-  const root: SvgElement = { tag: 'html', attributes: {}, children: [] };
-  const theme = computeStyle(root, themeRules, {});
   // The Raft ring's CSS rules expect a `.q-ring` element around the <svg>.
   const attributes = markup.includes('q-ring-card') ? { class: 'q-ring' } : {};
   const frame: SvgElement = { tag: 'div', attributes, children: [] };
   const svg = parseSvg(markup, frame);
-  const style = computeStyle(svg, rules, computeStyle(frame, rules, theme));
+  const style = computeStyle(svg, rules, computeStyle(frame, rules, rootStyle, theme), theme);
   const [x = 0, y = 0, width = 0, height = 0] = svg.attributes['viewBox']!.split(' ').map(Number);
   return { shapes: formatChildren(svg, style), area: { x, y, width, height }, theme };
 }
 
 /** Exports the first `<svg>` in `markup`: a Kubernetes view or a Raft ring. */
 export function standaloneSvg(markup: string, title: string): string {
-  const { shapes, area: inner, theme } = flattenSvg(markup);
+  const { shapes, area: inner } = flattenSvg(markup);
   const [width, height] = [inner.width + 2 * PADDING, inner.height + 2 * PADDING];
   const area = { x: inner.x - PADDING, y: inner.y - PADDING, width, height };
   const content = [
@@ -61,7 +61,7 @@ function formatChildren({ children }: SvgElement, style: Style): string {
 function format(element: SvgElement, inherited: Style): string {
   const { tag, attributes, children } = element;
   if (tag === 'title') return '';
-  const style = computeStyle(element, rules, inherited);
+  const style = computeStyle(element, rules, inherited, theme);
   const geometry = pick(attributes, GEOMETRY);
   if (tag === 'g' || tag === 'a') {
     const content = formatChildren(element, style);
