@@ -148,9 +148,12 @@ export default defineConfig({
         existsSync(teamPages) ? { label: own.chapters, directory: teamPages } : undefined,
       ),
     }),
-    // Babel is for components that reload while they are written. It would read the engine, too,
-    // which took most of the time until a first page was served.
-    preact({ include: ['**/*.tsx'] }),
+    // Babel is for components that reload while they are written, and it's slow. So it skips the
+    // engine, and a build leaves JSX to the bundler.
+    preact({
+      include: ['**/*.tsx'],
+      babel: { ignore: [() => process.env.NODE_ENV === 'production'] },
+    }),
     searchIndex(),
     glossaryLinks(),
     textLinks(),
