@@ -1,9 +1,8 @@
 // Lists the files that a lab's worker imports until it's ready. On its own, the worker would find
 // them one import at a time, and each costs a round trip: sixteen in Essentials.
-import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { LabFiles } from '../../src/lab/session/lab-files.ts';
-import { withImports } from './page-scripts.ts';
+import { readScript, withImports } from './page-scripts.ts';
 
 const KUBECTL = ['bash-builtins', 'kubectl-commands'];
 const APPLY = [...KUBECTL, 'object-review'];
@@ -53,8 +52,8 @@ export function findLabFiles(
   const inWorker = withImports(site, [worker]);
   const known = new Set([...inWorker, ...pageScripts]);
   const follow = (importers: readonly string[], keys: readonly string[]): string[] => {
-    const code = importers.map((file) => readFileSync(site + file, 'utf8')).join('\n');
-    const chunks = keys.flatMap((key) => findChunk(code, key) ?? []);
+    const scripts = importers.map((file) => readScript(site + file));
+    const chunks = keys.flatMap((key) => findChunk(scripts, key) ?? []);
     const added = withImports(site, chunks).filter((file) => !known.has(file));
     for (const file of added) known.add(file);
     return added.map((file) => basename(file));
@@ -72,9 +71,10 @@ export function findLabFiles(
 }
 
 /** A table of imports, or a glob import, keeps each key next to the import of its chunk. */
-function findChunk(code: string, key: string): string | undefined {
+function findChunk(scripts: readonly string[], key: string): string | undefined {
   const start = key.startsWith('/') ? '' : '[{,]["`]?';
   const entry = `${start}${key}["\`]?:\\(\\)=>(?:[\\w$]+\\(\\(\\)=>)?import\\(["\`]\\./(.+?)["\`]`;
-  const [, chunk] = new RegExp(entry).exec(code) ?? [];
+  const pattern = new RegExp(entry);
+  const chunk = scripts.map((code) => pattern.exec(code)?.[1]).find(Boolean);
   return chunk && `_astro/${chunk}`;
 }

@@ -1,6 +1,7 @@
 // Works out which scripts a page downloads, by following the imports in the built files.
 // tests/browser/loading.full.spec.ts compares the result with a real visit.
 import { readFileSync } from 'node:fs';
+import { oncePerBuild } from '../../src/curriculum/once-per-build.ts';
 import { allImportsOf, importsOf } from './built-site.mjs';
 
 /** The chunks that every chapter imports on its way to the first answer, by name. */
@@ -61,12 +62,18 @@ export function laterScripts(site: string, chapter: Chapter): string[] {
 export function withImports(site: string, files: readonly string[]): string[] {
   const found = new Set(files);
   for (const file of found) {
-    // A lesson's chunk may quote a TypeScript file for the reader, with imports of its own.
-    const paths = importsOf(readFileSync(site + file, 'utf8')).filter((one) => one.endsWith('.js'));
-    for (const path of paths) found.add(toPath(path));
+    for (const path of readImports(site + file)) found.add(toPath(path));
   }
   return [...found];
 }
+
+/** A script's name has the hash of its content, so one reading serves every page. */
+export const readScript = oncePerBuild((path: string) => readFileSync(path, 'utf8'));
+
+// A lesson's chunk may quote a TypeScript file for the reader, with imports of its own.
+const readImports = oncePerBuild((path: string) =>
+  importsOf(readScript(path)).filter((specifier) => specifier.endsWith('.js')),
+);
 
 function toPath(specifier: string): string {
   return specifier.replace('./', '_astro/');

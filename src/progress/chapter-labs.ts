@@ -1,6 +1,7 @@
 import type { CollectionEntry } from 'astro:content';
 import type { Repeat } from '../../labs/lessons/kit/definition/steps.ts';
 import { loadLessonText, loadRepeats } from '../curriculum/load-steps.ts';
+import { oncePerBuild } from '../curriculum/once-per-build.ts';
 import { outlineLab, withOnlyMarked } from './lab-outline.ts';
 import type { LabOutline } from './outline.ts';
 
@@ -13,7 +14,13 @@ const STEP_MARKER = /<Step\s+id=["']([^"']+)/g;
  * Lists a page's own lab, then any labs it switches to. Empty for the playground and the lab
  * editor, which have no steps of their own.
  */
-export async function outlineLabs({ id: slug, data, body = '' }: Page): Promise<LabOutline[]> {
+export function outlineLabs(page: Page): Promise<LabOutline[]> {
+  return outlineOnce(page.id, page);
+}
+
+const outlineOnce = oncePerBuild(readOutlines);
+
+async function readOutlines(slug: string, { data, body = '' }: Page): Promise<LabOutline[]> {
   if (data.lab === undefined || data.lab === 'markdown') return [];
   const ids = new Set([data.lab, ...[...body.matchAll(SECOND_LAB)].map(([, id]) => id!)]);
   // Outside Essentials, a chapter counts as finished without its second lab.

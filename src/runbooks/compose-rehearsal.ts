@@ -19,6 +19,8 @@
  * A block's title decides where it runs. A missing step or an unknown title fails the build.
  */
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { oncePerBuild } from '../curriculum/once-per-build.ts';
 import { readRunbook, selectSections, type Runbook } from './runbooks.ts';
 import { externalSystemd, stacked } from './topologies.ts';
 import { readEntries, type Values } from './values/fields.ts';
@@ -71,13 +73,15 @@ export function readChangeRehearsals(): Rehearsal[] {
 
 function readFolder(folder: string): Rehearsal[] {
   const files = readdirSync(folder).filter((file) => file.endsWith('.md'));
-  return files.map((file) => {
-    const { runbooks, text } = composeLab(readFileSync(`${folder}/${file}`, 'utf8'));
-    const [, title = '', description = ''] = FRONTMATTER.exec(text) ?? [];
-    const name = file.replace(/\.md$/, '');
-    return { name, title, description, text, runbooks, isStatusHidden: DIAGNOSES.includes(name) };
-  });
+  return files.map((file) => readRehearsal(`${folder}/${file}`));
 }
+
+const readRehearsal = oncePerBuild((path: string): Rehearsal => {
+  const { runbooks, text } = composeLab(readFileSync(path, 'utf8'));
+  const [, title = '', description = ''] = FRONTMATTER.exec(text) ?? [];
+  const name = basename(path, '.md');
+  return { name, title, description, text, runbooks, isStatusHidden: DIAGNOSES.includes(name) };
+});
 
 export function composeLab(outline: string): Pick<Rehearsal, 'runbooks' | 'text'> {
   /** What the includes have filled in so far, by runbook. */

@@ -1,6 +1,7 @@
 /* Builds each runbook's text for each topology. README.md describes the source. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
+import { oncePerBuild } from '../curriculum/once-per-build.ts';
 import { selectLines } from './select-lines.ts';
 import { insertFunctions, readFunctions } from './shell-functions.ts';
 import { stacked, topologies, type Topology } from './topologies.ts';
@@ -48,17 +49,18 @@ const LINK = /\]\(runbook:([\w-]+)/g;
 const FORMER = /^<!-- was (.+) -->\n\n/m;
 const WAY_BACK = 'How to go back';
 
+const listPagesOnce = oncePerBuild(listPages);
+const composeOnce = oncePerBuild((_slug: string, page: Page) => compose(page, listPagesOnce()));
+
 /** @throws with the file's name, if a runbook names something that doesn't exist */
 export function readRunbooks(): Runbook[] {
-  const pages = listPages();
-  return pages.map((page) => compose(page, pages));
+  return listPagesOnce().map((page) => composeOnce(page.slug, page));
 }
 
 export function readRunbook(name: string, topology = stacked): Runbook {
-  const pages = listPages();
-  const page = pages.find((one) => one.name === name && one.topology === topology);
+  const page = listPagesOnce().find((one) => one.name === name && one.topology === topology);
   if (page === undefined) throw new Error(`there is no runbook '${name}' for ${topology.name}`);
-  return compose(page, pages);
+  return composeOnce(page.slug, page);
 }
 
 export function formatSections(sections: readonly Section[]): string {

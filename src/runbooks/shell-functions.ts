@@ -4,6 +4,7 @@ import { selectLines } from './select-lines.ts';
 import { BLOCK } from './values/fill.ts';
 
 const MARKER = /^<!-- functions(?: (not )?on (.+))? -->$/m;
+const DEFINITION = /\n[\w-]+\(\) /g;
 
 /** Each function's source, with its comment, by name. */
 export type ShellFunctions = ReadonlyMap<string, string>;
@@ -24,7 +25,8 @@ export function readFunctions(folder: string, tags: readonly string[]): ShellFun
 /** Replaces each `functions` comment. A function that the page defines itself is left out. */
 export function insertFunctions(text: string, functions: ShellFunctions): string {
   const blocks = [...text.matchAll(BLOCK)];
-  const missing = new Map([...functions].filter(([name]) => !text.includes(`\n${name}() `)));
+  const defined = new Set(text.match(DEFINITION));
+  const missing = new Map([...functions].filter(([name]) => !defined.has(`\n${name}() `)));
   return text.replaceAll(BLOCK, (block) =>
     block.replace(MARKER, (_, negation: string | undefined, hosts = '') => {
       const callers = blocks.filter(([, title]) => title!.includes(hosts) !== Boolean(negation));

@@ -1,6 +1,7 @@
 /* The procedures whose runs on a real cluster are recorded, and which the site's pages cite. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { readLabFile } from '../../labs/markdown/index.ts';
+import { oncePerBuild } from '../curriculum/once-per-build.ts';
 import { composeLab, readChangeRehearsals, readRehearsals } from '../runbooks/compose-rehearsal.ts';
 import { designProcedure, testedDesigns } from './exported-designs.ts';
 import { procedureOf, type Procedure } from './procedure.ts';
@@ -62,6 +63,8 @@ export function listProcedures(): Listed[] {
   return [...rehearsals, ...scenarios, ...designs];
 }
 
-function readMarkdown(text: string): Procedure {
-  return procedureOf(readLabFile(new TextEncoder().encode(text), 'Lab'), text);
-}
+export const listProceduresOnce = oncePerBuild(listProcedures);
+
+const readMarkdown = oncePerBuild((text: string): Procedure =>
+  procedureOf(readLabFile(new TextEncoder().encode(text), 'Lab'), text),
+);

@@ -36,7 +36,7 @@ export function readHtmlSections(root: HTMLElement): PageSection[] {
   }
   const sections: Draft[] = [{ level: 1, anchor: '', heading: '', text: '' }];
   const write = (text: string): void => void (sections.at(-1)!.text += text);
-  const visit = (node: Node): void => {
+  const visit = (node: Node, isInCode = false): void => {
     if (node instanceof TextNode) return write(node.text.replace(/\s+/g, ' '));
     if (!(node instanceof HTMLElement)) return;
     const tag = node.localName;
@@ -56,13 +56,14 @@ export function readHtmlSections(root: HTMLElement): PageSection[] {
       return;
     }
     const edge = INLINE.test(tag) ? '' : '\n';
+    const isCode = isInCode || tag === 'code';
     write(edge);
     node.childNodes.forEach((child, at) => {
       // Outside code, elements with nothing between them are laid out apart, as on a card.
       const isApart =
         child instanceof HTMLElement && node.childNodes[at - 1] instanceof HTMLElement;
-      if (isApart && !node.closest('code')) write('\n');
-      visit(child);
+      if (isApart && !isCode) write('\n');
+      visit(child, isCode);
     });
     write(edge);
   };
