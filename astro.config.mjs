@@ -31,6 +31,7 @@ import { teamPages } from './src/curriculum/team-folder.ts';
 import { teamPagesForTests } from './scripts/build/plugins/team-pages.ts';
 import { textLinks } from './scripts/build/plugins/text-links.mjs';
 import { webServerFiles } from './scripts/build/plugins/web-server-files.mjs';
+import { workerBundles } from './scripts/build/plugins/worker-bundles.ts';
 import { sidebarOf } from './src/curriculum/sidebar.ts';
 
 // The origin for canonical links and the sitemap, if whoever hosts the site has set one.
@@ -56,22 +57,6 @@ const markdownPackages = [
 
 const own = loadOwnSettings();
 const bundled = new BundledPackages();
-
-/**
- * The engine chunk holds what a worker imports statically. It also takes the helpers that lessons
- * share, which would otherwise cost a round trip after the lesson has arrived. The etcd worker
- * imports each of its lessons through that lesson's etcd-worker.ts.
- * @param {string} id
- * @param {import('vite').Rolldown.ChunkingContext} graph
- */
-function engineChunk(id, graph) {
-  const isImported = graph
-    .getModuleInfo(id)
-    ?.importers.some((by) => /(?:host\/worker\/[\w-]+|\/etcd)-worker\.ts$/.test(by));
-  return isImported || /lessons\/kit\/\w+\/(?:checks|file-reader|specs|starts)\.ts$/.test(id)
-    ? 'engine'
-    : null;
-}
 
 export default defineConfig({
   ...(site && { site }),
@@ -188,29 +173,12 @@ export default defineConfig({
     plugins: [
       labProgram([bundled.plugin()]),
       labChunks(),
+      workerBundles(),
       lessonText(),
       inlineScripts(),
       lazyPrefetch(),
       buildTargetPlugin(),
     ],
-    worker: {
-      format: 'es',
-      rolldownOptions: {
-        // This warning only means that the machine was busy.
-        checks: { bundlerTimings: false },
-        output: {
-          // A worker's own file only imports: Safari runs it again for whoever imports from it, and
-          // the programs, which come later, share much with the engine.
-          codeSplitting: {
-            groups: [
-              { name: engineChunk, debugName: 'engine', priority: 1 },
-              // Each lesson uses most kinds of check, which compress poorly as separate chunks.
-              { name: 'tasks', test: /\/kit\/tasks\/(?!kinds\/pods|index)/ },
-            ],
-          },
-        },
-      },
-    },
     build: {
       target: buildTarget,
       // Astro marks every .mdx page with a directive of its own, which the bundler would report.

@@ -60,7 +60,7 @@ export function findLabFiles(
   };
   return {
     worker: basename(worker),
-    engine: basename(inWorker[1]!),
+    engine: inWorker.slice(1).map((file) => basename(file)),
     // A team's lessons and the etcd ones are in the engine, so they have no chunk.
     lesson: [
       ...follow(inWorker, [`/${lesson}/lesson.ts`]),

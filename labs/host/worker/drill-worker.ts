@@ -1,6 +1,6 @@
 /**
  * The worker that simulates one failure for each message, for the designer or for the comparison of
- * topologies. They share it because each worker adds a whole copy of the simulator to the site.
+ * topologies. It shares the labs' engine: see scripts/build/plugins/worker-bundles.ts.
  */
 import { profile as single } from '../../topology/profiles/kubernetes-profile.ts';
 import { profile as paired } from '../../topology/profiles/kubernetes-vip-profile.ts';

@@ -29,7 +29,7 @@ function fetchLab(lab: string): void {
   const files = filesOf(lab);
   if (files === undefined) return;
   // Safari might download the engine twice, since its cache doesn't share a download in progress.
-  const engine = navigator.vendor.startsWith('Apple') ? [] : [files.engine];
+  const engine = navigator.vendor.startsWith('Apple') ? [] : files.engine;
   load([...engine, ...files.lesson])
     .then(() => load(files.setup))
     .catch(() => undefined);

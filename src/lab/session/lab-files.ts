@@ -3,7 +3,8 @@
 /** Each is a file name in the folder of the page's worker. */
 export interface LabFiles {
   readonly worker: string;
-  readonly engine: string;
+  /** What the worker's file imports. */
+  readonly engine: readonly string[];
   /** What the worker and the page need before the cluster can boot. */
   readonly lesson: readonly string[];
   /** What the cluster's setup needs, after the boot. */
@@ -16,6 +17,6 @@ export function listLabFiles(page: Document, lesson?: string | null): string[] {
   const files = (JSON.parse(labs ?? '{}') as Record<string, LabFiles>)[lesson ?? opens ?? ''];
   if (files === undefined) return [];
   const folder = new URL(worker!, location.href);
-  const names = [files.worker, files.engine, ...files.lesson, ...files.setup];
+  const names = [files.worker, ...files.engine, ...files.lesson, ...files.setup];
   return names.map((name) => new URL(name, folder).href);
 }

@@ -33,8 +33,8 @@ export async function prefetchWorker(profile: ProfileName): Promise<void> {
   try {
     const entry = new URL(addresses[profile], location.href);
     // The worker's entry file is a stub that imports the engine, so fetch that too.
-    const [, program] = /\bfrom\s*["'`](\.\/[^"'`]+)/.exec(await load(entry)) ?? [];
-    if (program !== undefined) await load(new URL(program, entry));
+    const imports = (await load(entry)).matchAll(/\b(?:from|import)\s*["'`](\.\/[^"'`]+)/g);
+    await Promise.all([...imports].map(([, file]) => load(new URL(file!, entry))));
   } catch {
     // The worker reports the error when it starts.
   }
