@@ -1,14 +1,19 @@
 import { linkTo } from '../../link-to.ts';
+import { restoreRepeats } from './shared-json.ts';
 import type { StepStart } from './step-scenes.ts';
 
 const downloads = new Map<string, Promise<readonly StepStart[]>>();
 
 /** The cluster that a step begins with, in the example run. Only the course's chapters have one. */
 export async function loadStart(lab: string, id: string): Promise<StepStart> {
-  const download =
-    downloads.get(lab) ?? fetch(linkTo(`/step-scenes/${lab}.json`)).then((reply) => reply.json());
+  const download = downloads.get(lab) ?? downloadStarts(lab);
   downloads.set(lab, download);
   download.catch(() => downloads.delete(lab));
-  const starts: readonly StepStart[] = await download;
+  const starts = await download;
   return starts.find(({ step }) => step.id === id)!;
+}
+
+async function downloadStarts(lab: string): Promise<readonly StepStart[]> {
+  const reply = await fetch(linkTo(`/step-scenes/${lab}.json`));
+  return restoreRepeats(await reply.json()) as StepStart[];
 }

@@ -2,6 +2,7 @@
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { getCollection } from 'astro:content';
 import { designs } from '../../../labs/lessons/essentials-five-nodes/steps.ts';
+import { shareRepeats } from '../../chapter/picture/shared-json.ts';
 import { sceneBefore, type StepStart } from '../../chapter/picture/step-scenes.ts';
 import { labsOf } from '../../curriculum/chapters.ts';
 import { loadLessonText } from '../../curriculum/load-steps.ts';
@@ -20,5 +21,5 @@ export const GET: APIRoute = async ({ params }) => {
   const lesson = await loadLessonText(params['lab']!);
   const starts: StepStart[] = [];
   for (const step of lesson.steps) starts.push({ step, scene: await sceneBefore(lesson, step) });
-  return Response.json(starts);
+  return Response.json(shareRepeats(starts));
 };
