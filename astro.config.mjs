@@ -21,7 +21,9 @@ import { labProgram } from './scripts/build/plugins/lab-program.mjs';
 import { lessonText } from './scripts/build/plugins/lesson-text.ts';
 import { loadOwnSettings } from './scripts/build/own-settings.mjs';
 import { pageFaults } from './scripts/build/plugins/page-faults.mjs';
+import { plainCode } from './scripts/build/plugins/plain-code.ts';
 import { scrolledCode } from './scripts/build/plugins/scrolled-code.mjs';
+import { sharedStyles } from './scripts/build/plugins/shared-styles.ts';
 import { shortCode } from './scripts/build/plugins/short-code.mjs';
 import { readBase, readSite } from './scripts/build/site-base.mjs';
 import { teamLabs } from './scripts/build/plugins/team-labs.mjs';
@@ -98,7 +100,7 @@ export default defineConfig({
         attrs: { name: 'theme-color', media: `(prefers-color-scheme: ${theme})`, content },
       })),
       expressiveCode: {
-        plugins: [scrolledCode],
+        plugins: [scrolledCode, plainCode],
         defaultProps: { overridesByLang: { 'sh,bash,shell,log,yaml': { wrap: true } } },
         // Code is shown as the terminals are: dark in both themes.
         themes: ['github-dark'],
@@ -149,6 +151,7 @@ export default defineConfig({
     figureScenes(),
     startWorkerEarly(),
     diagramFiles(),
+    sharedStyles(),
     siteNotices(bundled),
     webServerFiles(),
     teamLinks(),

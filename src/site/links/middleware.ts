@@ -6,13 +6,14 @@ import type { MiddlewareHandler } from 'astro';
 import { getCollection } from 'astro:content';
 import { readArticleChapters } from '../../chapter/article/chapters.ts';
 import { linkTo } from '../../link-to.ts';
+import { withoutHeadingIcons } from '../heading-links.ts';
 import { markVerbatim } from '../mark-verbatim.ts';
 import { isForReading, keepReading, markExternalLinks, type LabPages } from './link-rules.ts';
 
 export const markPage: MiddlewareHandler = async ({ url }, next) => {
   const response = await next();
   if (!response.headers.get('content-type')?.startsWith('text/html')) return response;
-  const html = markVerbatim(markExternalLinks(await response.text()));
+  const html = markVerbatim(markExternalLinks(withoutHeadingIcons(await response.text())));
   const slug = url.pathname.slice(linkTo('/').length).replace(/\/$/, '');
   return new Response(isForReading(slug) ? keepReading(html, await readLabs()) : html, response);
 };
