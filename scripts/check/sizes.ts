@@ -1,5 +1,6 @@
-// Checks the download sizes of a built site against their limits: `node scripts/check/sizes.ts`.
-import { readFileSync, statSync } from 'node:fs';
+// Checks a built site's downloads and total size against limits: `node scripts/check/sizes.ts`.
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { dist, readPages } from '../build/built-site.mjs';
@@ -14,6 +15,8 @@ export interface Download {
 /** With gzip. `npm run bench` checks these too. */
 export const firstAnswerLimitsKb = { stacked: 800, quorum: 480 };
 const TEXT_PAGE_LIMIT_KB = 20;
+/** Every file that is published, including the compressed copies. */
+const SITE_LIMIT_MIB = 70;
 
 function measureDownloads(): Download[] {
   return [
@@ -74,8 +77,27 @@ export function checkDownload({ name, limitKb, files }: Download) {
   return { isOver: true, text: [heading, ...largest].join('\n') };
 }
 
+/** Like `checkDownload`, for a whole site. @param site its folder, ending in `/` */
+export function checkSite(site: string, limitMib: number) {
+  const mibByType = new Map<string, number>();
+  for (const file of readdirSync(site, { recursive: true, encoding: 'utf8' })) {
+    const stats = statSync(site + file);
+    const type = extname(file);
+    if (stats.isFile()) mibByType.set(type, (mibByType.get(type) ?? 0) + stats.size / 2 ** 20);
+  }
+  const total = [...mibByType.values()].reduce((sum, mib) => sum + mib, 0);
+  const figure = `The whole site: ${total.toFixed(1)} MiB`;
+  if (total <= limitMib) return { isOver: false, text: `${figure}, limit ${limitMib} MiB` };
+  const largest = [...mibByType]
+    .toSorted(([, a], [, b]) => b - a)
+    .slice(0, 5)
+    .map(([type, mib]) => `${mib.toFixed(1).padStart(8)} MiB  *${type}`);
+  const heading = `${figure} is over the limit of ${limitMib} MiB. The largest file types:`;
+  return { isOver: true, text: [heading, ...largest].join('\n') };
+}
+
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  const results = measureDownloads().map(checkDownload);
+  const results = [...measureDownloads().map(checkDownload), checkSite(dist, SITE_LIMIT_MIB)];
   for (const { text } of results) console.log(text);
   if (results.some(({ isOver }) => isOver)) process.exitCode = 1;
 }

@@ -1,14 +1,15 @@
 // Runs what the GitLab Pages recipe does after the build, and weighs what it would publish.
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { dist, listFiles } from '../../scripts/build/built-site.mjs';
+import { checkSite } from '../../scripts/check/sizes.ts';
 
 /** A self-managed GitLab's default limit is 100 MiB, and a team's own pages need room too. */
-const SITE_LIMIT_MIB = 93;
+const SITE_LIMIT_MIB = 75;
 
 test('the site fits a self-managed GitLab', () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-gitlab-'));
@@ -20,8 +21,7 @@ test('the site fits a self-managed GitLab', () => {
   const afterBuild = script.slice(script.indexOf('npm run build') + 1);
   execFileSync('sh', ['-ec', afterBuild.join('\n')], { cwd: folder });
 
-  const files: string[] = listFiles(site);
-  expect(files).toContain('index.html.gz');
-  const bytes = files.reduce((sum, file) => sum + statSync(site + file).size, 0);
-  expect(bytes / 2 ** 20).toBeLessThan(SITE_LIMIT_MIB);
+  expect(listFiles(site)).toContain('index.html.gz');
+  const { isOver, text } = checkSite(site, SITE_LIMIT_MIB);
+  expect(isOver, text).toBe(false);
 }, 180_000);
