@@ -31,11 +31,10 @@ import { findJumpProblem } from '../../labs/host/protocol/calendar.ts';
 import type { Fault, WhyAnswer, WhyQuery } from '../../labs/host/protocol/protocol.ts';
 import { findWhyQuery, parseWhyQuery } from '../../labs/host/reporter/why-query.ts';
 import { formatWhy } from '../../labs/host/reporter/why-text.ts';
-import { openRerun } from '../../labs/host/reporter/rerun.ts';
+import { openPast } from '../../labs/host/reporter/kept-past.ts';
 import { followCluster, type StateReader } from '../../labs/observers/state/index.ts';
 import type { ClusterState } from '../../labs/observers/state/state-shape.ts';
 import { explainOnTimeline, needsHistory } from '../../labs/observers/why/past/index.ts';
-import type { Timeline } from '../../labs/observers/why/past/timeline.ts';
 import { toolbox as kubernetesToolbox } from '../../labs/shell/kubernetes-programs.ts';
 import { toolbox as etcdToolbox } from '../../labs/shell/programs.ts';
 import { profile as etcdProfile } from '../../labs/topology/profiles/etcd-profile.ts';
@@ -96,13 +95,13 @@ export class LabDriver {
   }
 
   /** Unlike a page or a terminal, it answers during an incident too. */
-  why(query: WhyQuery, rerun?: Timeline['rerun']): WhyAnswer {
+  why(query: WhyQuery): WhyAnswer {
     const timeline = {
       cluster: this.cluster,
       read: this.#readState!,
       isIncident: false,
       history: needsHistory(query) ? replayHistory(this.session) : undefined,
-      rerun: rerun ?? ((untilUs: number) => openRerun(this.session, untilUs)),
+      ...openPast(this.session),
     };
     return runPreloaded(explainOnTimeline(timeline, query));
   }

@@ -312,6 +312,8 @@ export interface ClockState {
   /** The clock has stopped because the lab is unattended. Any input restarts it. */
   readonly isAsleep: boolean;
   readonly sleepCause?: SleepCause;
+  /** The clock stands still because nothing is pending. Whatever the reader does restarts it. */
+  readonly isResting?: true;
 }
 
 /** Which idle limit stopped the clock: see server/idle-limit.ts. */
@@ -373,6 +375,7 @@ export type LabReply =
   | { readonly type: 'trace'; readonly trace?: CommandTrace }
   | { readonly type: 'inside'; readonly story: Story }
   | { readonly type: 'why'; readonly answer: WhyAnswer }
+  | { readonly type: 'why-replaying'; readonly nowUs: number; readonly endUs: number }
   /** Part of a response to an external client. */
   | { readonly type: 'http'; readonly piece: HttpChunk }
   | { readonly type: 'entrances'; readonly entrances: readonly ApiEndpoint[] }

@@ -6,10 +6,12 @@ import type { WhyAnswer, WhyQuery } from '../protocol/protocol.ts';
 import { parseWhyQuery } from './why-query.ts';
 import type { LabContext } from '../server/running-lab.ts';
 import type { Session } from '../session.ts';
-import { openRerun } from './rerun.ts';
+import { openPast } from './kept-past.ts';
 
 /** How long a replay runs before the live lab and the page's requests get a turn. */
 const SLICE_MS = 16;
+/** How often a replay reports its progress. A shorter one reports none. */
+const PROGRESS_MS = 200;
 
 /** For labs with only etcd, which have no state of their own to report. */
 const readers = new WeakMap<Session, StateReader>();
@@ -18,10 +20,18 @@ const readers = new WeakMap<Session, StateReader>();
 export function answerWhy(context: LabContext, query: WhyQuery): () => void {
   const { clock, reply, session } = context;
   let sliceEndMs = 0;
-  let task: HostTask<WhyAnswer> | undefined = findAnswer(context, query, function* () {
+  let progressMs = clock.now();
+  const past = openPast(session, function* (nowUs, endUs) {
+    const nowMs = clock.now();
+    if (nowMs < sliceEndMs) return;
+    if (nowMs - progressMs >= PROGRESS_MS) {
+      progressMs = nowMs;
+      reply({ type: 'why-replaying', nowUs, endUs });
+    }
     // The live lab has loaded every module that its replay needs, so a yield is only a pause.
-    if (clock.now() >= sliceEndMs) yield 'why';
+    yield 'why';
   });
+  let task: HostTask<WhyAnswer> | undefined = findAnswer(context, query, past);
   const runSlice = (): void => {
     if (!task) return;
     // The answer reads the live cluster too, which is mid-update while it waits for a module.
@@ -38,7 +48,7 @@ export function answerWhy(context: LabContext, query: WhyQuery): () => void {
 function* findAnswer(
   { reporter, session }: LabContext,
   query: WhyQuery,
-  pause: () => HostTask,
+  past: ReturnType<typeof openPast>,
 ): HostTask<WhyAnswer> {
   const { cluster, incident } = session;
   if (incident && !incident.score && !incident.isSolutionShown) {
@@ -50,7 +60,7 @@ function* findAnswer(
     read: reporter.state?.read ?? readers.get(session)!,
     isIncident: incident !== undefined,
     history: reporter.history,
-    rerun: (untilUs: number) => openRerun(session, untilUs, pause),
+    ...past,
   };
   try {
     return yield* explainOnTimeline(timeline, query);

@@ -291,7 +291,7 @@ export class LabSession extends LabState {
     batch(() => {
       // A copy, so that asking the same again moves the focus to the answer too.
       why.query.value = { ...query };
-      why.reply.value = undefined;
+      why.reply.value = why.replayShare.value = undefined;
       this.shownPart.value = 'picture';
     });
     this.leaveTrace();

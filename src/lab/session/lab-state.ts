@@ -182,6 +182,9 @@ export class LabState {
         return;
       case 'why':
         return this.why.handleAnswer(reply.answer);
+      case 'why-replaying':
+        this.why.replayShare.value = reply.nowUs / reply.endUs;
+        return;
       case 'logs':
         this.diagram.logs.value = reply;
         return;

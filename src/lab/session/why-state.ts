@@ -33,6 +33,8 @@ export class WhyState {
   readonly reply = signal<{ readonly answer: WhyAnswer; readonly atUs: number } | undefined>(
     undefined,
   );
+  /** How much of the lab has been replayed for the reply, from 0 to 1, if that takes a while. */
+  readonly replayShare = signal<number | undefined>(undefined);
   /** The sentence or a strip has changed since the reply. It stays set until the next one. */
   readonly isOutdated = signal(false);
   /** Set by the page, for a puzzle that the lab's steps don't declare. */

@@ -56,7 +56,7 @@ export default function WhyPanel(props: Props) {
         </div>
         <OutdatedNotice session={session} />
         <Lead query={query} answer={reply?.answer} />
-        {reply && <Answer {...props} answer={reply.answer} />}
+        {reply ? <Answer {...props} answer={reply.answer} /> : <Replaying session={session} />}
       </div>
       <div class="q-why-end">
         <ScrollCue frame={element} content={reply} />
@@ -86,6 +86,17 @@ function Lead({ query, answer }: { query: WhyQuery; answer: WhyAnswer | undefine
         <PathText text={answer?.summary ?? wait} />
       </p>
     </div>
+  );
+}
+
+function Replaying({ session }: { session: LabSession }) {
+  const share = session.why.replayShare.value;
+  if (share === undefined) return null;
+  return (
+    <label class="q-why-replaying">
+      Replaying the lab up to that moment
+      <progress value={share} />
+    </label>
   );
 }
 

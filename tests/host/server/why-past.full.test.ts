@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest';
-import { HOUR, runPreloaded } from '../../../labs/cluster/kernel/index.ts';
+import { describe, expect, test, vi } from 'vitest';
+import { HOUR, runPreloaded, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { parts } from '../../../labs/host/parts.ts';
 import type { LabReply, WhyQuery } from '../../../labs/host/protocol/protocol.ts';
 import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
+import { openPast } from '../../../labs/host/reporter/kept-past.ts';
 import { openRerun } from '../../../labs/host/reporter/rerun.ts';
 import { LabServer } from '../../../labs/host/server/lab-server.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
@@ -91,4 +92,74 @@ test('a replay is the same run, and says where its limits are', () => {
   expect(lab.run('! why etcd-1 --at 59:00').join()).toContain('clock is only at');
   expect(lab.run('! why mark 99').join()).toContain('no such mark');
   expect(lab.run('! why etcd-1 --at 00:04').join()).toMatch(/^As of 00:04.*powered off etcd-1/);
+});
+
+describe('a second question about the past', () => {
+  /** Counts the simulated events that each question replays, and the replays that it starts. */
+  function meter(lab: LabDriver): (query: WhyQuery) => { steps: number; starts: number } {
+    const twins = vi.spyOn(lab.session, 'createTwin');
+    const countSteps = (): number =>
+      twins.mock.results.reduce((sum, { value }) => sum + value.cluster.kernel.steps, 0);
+    return (query) => {
+      const stepsBefore = countSteps();
+      const twinsBefore = twins.mock.results.length;
+      lab.why(query);
+      return { steps: countSteps() - stepsBefore, starts: twins.mock.results.length - twinsBefore };
+    };
+  }
+  const outage = ['! wait 100s', '$ etcdctl put a b', '! power-on etcd-1', '! wait 60s'];
+  const at = (seconds: number, subject = 'etcd-1'): WhyQuery => ({
+    subject,
+    atUs: seconds * SECOND,
+  });
+
+  test('goes on from the first one’s replay, or needs none', () => {
+    const ask = meter(play(...outage));
+    const first = ask(at(80));
+    expect(first.starts).toBe(1);
+    expect(ask(at(80, 'etcd-2'))).toEqual({ steps: 0, starts: 0 });
+    const later = ask(at(90));
+    expect(later.starts).toBe(0);
+    expect(later.steps).toBeLessThan(first.steps / 4);
+    expect(ask({ subject: 'command' }).starts).toBe(0);
+    for (const again of [at(80), at(90), { subject: 'command' }])
+      expect(ask(again)).toEqual({ steps: 0, starts: 0 });
+  });
+
+  test('gets the answer that it would get as the first', () => {
+    const questions = [at(80), at(20), at(140), { subject: 'command' }, at(50), at(140, 'etcd-2')];
+    const lab = play(...outage);
+    for (const query of questions) expect(lab.why(query)).toEqual(play(...outage).why(query));
+  });
+
+  test('sees what the reader has done since, including the rest of a half-typed line', () => {
+    const lab = play('! wait 5s');
+    const type = (text: string): void =>
+      lab.session.input({ type: 'type', terminal: 'workstation', text });
+    const replayToNow = (): string => {
+      const rerun = openPast(lab.session).rerun(lab.session.nowUs);
+      runPreloaded(rerun.runTo(lab.session.nowUs));
+      return rerun.cluster.kernel.trace.hash;
+    };
+    type('etcdctl put');
+    for (const act of [() => type(' a b\r'), () => lab.run('! power-on etcd-1')]) {
+      lab.run('! wait 10s');
+      replayToNow();
+      act();
+      lab.run('! wait 10s');
+      expect(replayToNow()).toBe(lab.cluster.kernel.trace.hash);
+    }
+  });
+});
+
+test('a long replay reports its progress', async () => {
+  const { ask, replies, runTimers } = await reload(play('! wait 600s'));
+  ask({ subject: 'etcd-1', atUs: 500 * SECOND });
+  runTimers();
+  const shares = replies.flatMap((one) =>
+    one.type === 'why-replaying' ? one.nowUs / one.endUs : [],
+  );
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b));
+  expect(shares[0]).toBeLessThan(0.5);
+  expect(shares.at(-1)).toBeGreaterThan(0.5);
 });

@@ -1,10 +1,7 @@
 /* Every second between a repair and a healthy cluster has a complete answer. */
 import { expect, test } from 'vitest';
-import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
-import { openRerun } from '../../../labs/host/reporter/rerun.ts';
 import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import { formatTime } from '../../../labs/observers/why/finding.ts';
-import type { Rerun, Timeline } from '../../../labs/observers/why/past/timeline.ts';
 import type { WhyAnswer } from '../../../labs/observers/why/why-shape.ts';
 import { sampled } from '../../sampling.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
@@ -15,27 +12,6 @@ const RECOVERY_MAX_SECONDS = 180;
 const STEADY_SECONDS = 10;
 const DECOY = '$ echo repaired > notes.txt';
 const WAIT = /waiting for|has to wait|is (still )?starting/;
-
-/** Each answer replays to the same few moments, so one replay is kept at each. */
-function shareReplays({ session }: LabDriver): Timeline['rerun'] {
-  const replays = new Map<number, Rerun>();
-  const replayTo = (atUs: number): Rerun => {
-    const replay = replays.get(atUs) ?? runPreloaded(openRerun(session, atUs));
-    replays.set(atUs, replay);
-    return replay;
-  };
-  const shared = {
-    *runTo(atUs: number) {
-      const { runTo, ...run } = replayTo(Math.max(atUs, session.record[0]!.atUs));
-      yield* runTo(atUs);
-      Object.assign(shared, run);
-    },
-  } as Rerun;
-  return function* () {
-    yield* [];
-    return shared;
-  };
-}
 
 function findFlaw({ links, outcome, summary }: WhyAnswer, faultInputs: number): string | undefined {
   if (outcome !== 'explained') return 'untraced';
@@ -52,12 +28,11 @@ test.each(sampled(recoveries, { ci: 1 }))('$name', ({ fault, lab: id, repair }) 
   const faultInputs = lab.session.record.length;
   expect(lab.why({ subject: 'cluster' }).outcome).toBe('explained');
   for (const line of [...repair, DECOY]) lab.run(line);
-  const rerun = shareReplays(lab);
   const flaws = new Set<string>();
   let steady = 0;
   let dueNow = 0;
   for (let second = 0; second < RECOVERY_MAX_SECONDS && steady < STEADY_SECONDS; second++) {
-    const answer = lab.why({ subject: 'cluster' }, rerun);
+    const answer = lab.why({ subject: 'cluster' });
     steady = answer.outcome === 'working' ? steady + 1 : 0;
     const flaw = steady === 0 && findFlaw(answer, faultInputs);
     if (flaw) flaws.add([flaw, ...formatWhy(answer)].join('\n'));

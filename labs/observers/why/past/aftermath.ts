@@ -3,9 +3,9 @@ import { MILLISECOND, type HostTask } from '../../../cluster/kernel/index.ts';
 import { formatTime } from '../finding.ts';
 import { explain } from '../index.ts';
 import type { ChangeLog } from '../recording/change-log.ts';
-import type { WhyAnswer, WhyLink } from '../why-shape.ts';
+import type { WhyAnswer, WhyLink, WhyQuery } from '../why-shape.ts';
 import { CHANGE_KINDS } from './failed-command.ts';
-import type { Run, Timeline } from './timeline.ts';
+import { keyOf, type Run, type Timeline } from './timeline.ts';
 
 /** How many of the latest changes are tried as the repair. */
 const SUSPECTS_MAX = 6;
@@ -54,18 +54,26 @@ function* findFaults(lab: Timeline, answer: WhyAnswer): HostTask<Map<Recovery, W
   const { asOfUs = lab.cluster.kernel.nowUs } = answer;
   const timesUs = listSuspectTimes(lab, Math.min(...waits.map(({ sinceUs }) => sinceUs)), asOfUs);
   if (timesUs.length === 0) return faults;
-  const askAll = ({ cluster, read }: Run): WhyAnswer[] =>
-    waits.map(({ query }) => explain(cluster, read, query, lab.isIncident));
+  const ask = ({ cluster, read }: Run, query: WhyQuery): WhyAnswer =>
+    explain(cluster, read, query, lab.isIncident);
   // The live lab goes on during the replay, so it has to be read first.
-  const current = answer.asOfUs === undefined ? askAll(lab) : undefined;
-  const rerun = yield* lab.rerun(asOfUs);
-  const samples = new Map<number, WhyAnswer[]>();
-  for (const atUs of timesUs) {
-    yield* rerun.runTo(atUs - LEAD_US);
-    samples.set(atUs, askAll(rerun));
+  const current =
+    answer.asOfUs === undefined ? waits.map(({ query }) => ask(lab, query)) : undefined;
+  const rerun = lab.rerun(current ? timesUs.at(-1)! : asOfUs);
+  function* askAllAt(atUs: number): HostTask<WhyAnswer[]> {
+    const answers: WhyAnswer[] = [];
+    for (const { query } of waits) {
+      const replay = function* (): HostTask<WhyAnswer> {
+        yield* rerun.runTo(atUs);
+        return ask(rerun, query);
+      };
+      answers.push(yield* lab.remember(`state ${atUs} ${keyOf(query)}`, replay));
+    }
+    return answers;
   }
-  if (!current) yield* rerun.runTo(asOfUs);
-  const standing = [answer, ...(current ?? askAll(rerun))].flatMap(causesIn);
+  const samples = new Map<number, WhyAnswer[]>();
+  for (const atUs of timesUs) samples.set(atUs, yield* askAllAt(atUs - LEAD_US));
+  const standing = [answer, ...(current ?? (yield* askAllAt(asOfUs)))].flatMap(causesIn);
   for (const [atUs, answers] of samples) {
     for (const [at, before] of answers.entries()) {
       if (before.outcome !== 'explained' || atUs < waits[at]!.sinceUs) continue;

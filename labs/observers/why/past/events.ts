@@ -44,7 +44,14 @@ interface Condition {
   readonly why: (world: World) => Findings;
 }
 
-export function* explainEvent(lab: Timeline, atUs: number, subject: string): HostTask<WhyAnswer> {
+export function explainEvent(lab: Timeline, atUs: number, subject: string): HostTask<WhyAnswer> {
+  const replay = (): HostTask<WhyAnswer> => replayEvent(lab, atUs, subject);
+  // A paused lab can still add events to its current moment.
+  const isOver = atUs < lab.cluster.kernel.nowUs;
+  return isOver ? lab.remember(`event ${atUs} ${subject}`, replay) : replay();
+}
+
+function* replayEvent(lab: Timeline, atUs: number, subject: string): HostTask<WhyAnswer> {
   const { history } = lab;
   const entry = history?.entries.find((one) => one.atUs === atUs);
   const events = entry?.events.filter((one) => one.subject === subject) ?? [];
@@ -52,7 +59,7 @@ export function* explainEvent(lab: Timeline, atUs: number, subject: string): Hos
   if (!history || !event) throw new OutOfReach('The history has no such event at that time.');
   const live = worldOf(lab);
   const query = queryOf(event.fact);
-  const rerun = yield* lab.rerun(atUs);
+  const rerun = lab.rerun(atUs);
   const [question, finding] = (yield* account({ ...event, atUs, history, live, rerun })) ?? [];
   const world = yield* worldAt(rerun, atUs);
   if (!question)

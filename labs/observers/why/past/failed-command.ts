@@ -8,7 +8,7 @@ import { findFailedCommand, whyCommandFails } from '../rules/commands.ts';
 import type { WhyAnswer } from '../why-shape.ts';
 import { causesOf } from '../working/inquiries.ts';
 import type { World } from '../world.ts';
-import { OutOfReach, worldAt, worldOf, type Run, type Timeline } from './timeline.ts';
+import { keyOf, OutOfReach, worldAt, worldOf, type Run, type Timeline } from './timeline.ts';
 
 /** The cluster isn't expected to change by itself within this time. */
 const MOMENT_US = 100 * MILLISECOND;
@@ -20,6 +20,13 @@ const RECOVERED = 'The cluster has recovered since then.';
 interface Sample {
   readonly atUs: number;
   readonly because: Findings;
+}
+
+/** A command's explanation, and the state of the cluster when it exited. */
+interface ReplayedFailure {
+  readonly answer: WhyAnswer;
+  readonly wasWorking: boolean;
+  readonly hadQuorum: boolean;
 }
 
 /** Returns nothing if the `current` answer holds. */
@@ -35,7 +42,30 @@ export function* explainFailure(
   const mayHaveHealed = tookUs >= SECOND && current.outcome !== 'explained';
   if (!hasChanged(lab, now, command, mayHaveHealed ? process.startedAtUs : endUs)) return undefined;
 
-  const rerun = yield* lab.rerun(endUs);
+  const key = `command ${process.host.name} ${process.pid} ${endUs} ${keyOf(current.query)}`;
+  const { answer, hadQuorum, wasWorking } = yield* lab.remember(key, () =>
+    replayFailure(lab, command, endUs, current),
+  );
+  // A cluster can regain quorum with a member still down, and work while one client fails.
+  const hasRecovered =
+    (answer.outcome === 'explained' || answer.links.some(({ recovery }) => recovery)) &&
+    isWorking(lab) &&
+    (!wasWorking || causesOf([whyCommandFails(worldOf(lab), command)]).length === 0);
+  if (hasRecovered) return { ...answer, since: RECOVERED };
+  const hasRegained = !hadQuorum && lab.read().etcd.hasQuorum;
+  return hasRegained ? { ...answer, since: 'etcd has regained quorum since then.' } : answer;
+}
+
+function* replayFailure(
+  lab: Timeline,
+  command: ClientRun,
+  endUs: number,
+  current: WhyAnswer,
+): HostTask<ReplayedFailure> {
+  const { process } = command;
+  const tookUs = endUs - process.startedAtUs;
+  const rerun = lab.rerun(endUs);
+  yield* rerun.runTo(process.startedAtUs - 1);
   const { kernel } = rerun.cluster;
   const findTwin = (): ClientRun | undefined =>
     [...(kernel.changes as ChangeLog).clients.values()].find(
@@ -63,14 +93,7 @@ export function* explainFailure(
   });
   yield* rerun.runTo(endUs);
   if (!answer) throw new OutOfReach('The lab couldn’t replay that command.');
-  // A cluster can regain quorum with a member still down, and work while one client fails.
-  const hasRecovered =
-    (answer.outcome === 'explained' || answer.links.some(({ recovery }) => recovery)) &&
-    isWorking(lab) &&
-    (!isWorking(rerun) || causesOf([whyCommandFails(worldOf(lab), command)]).length === 0);
-  if (hasRecovered) return { ...answer, since: RECOVERED };
-  const hasRegained = !rerun.read().etcd.hasQuorum && lab.read().etcd.hasQuorum;
-  return hasRegained ? { ...answer, since: 'etcd has regained quorum since then.' } : answer;
+  return { answer, wasWorking: isWorking(rerun), hadQuorum: rerun.read().etcd.hasQuorum };
 }
 
 const isWorking = ({ cluster, isIncident, read }: Run): boolean =>

@@ -2,7 +2,7 @@
  * Answers *Why?* about an earlier moment: a given time, a mark in the history, the exit of a failed
  * command, or the deletion of an object.
  *
- * No old state is stored. A lab is deterministic, so the host repeats its record in a second
+ * The lab stores no old state. It's deterministic, so the host repeats its record in a second
  * cluster (`timeline.ts`), and the usual rules read that one. The live cluster is only read.
  *
  * Left out: what happened during a lab's setup, and anything beyond the host's replay limit.
@@ -19,7 +19,7 @@ import { withRepairedFault } from './aftermath.ts';
 import { askAboutGone, findDeletion, needsReplay } from './deletions.ts';
 import { explainEvent, queryOf } from './events.ts';
 import { explainFailure } from './failed-command.ts';
-import { OutOfReach, worldAt, worldOf, type Run, type Timeline } from './timeline.ts';
+import { keyOf, OutOfReach, worldAt, worldOf, type Run, type Timeline } from './timeline.ts';
 
 const MARKS = /^marks?(?:\/(.*))?$/;
 const FAULTS: readonly EventFact['kind'][] = [
@@ -57,10 +57,17 @@ function* route(lab: Timeline, query: WhyQuery): HostTask<WhyAnswer> {
   if (MARKS.test(query.subject)) return yield* explainMark(lab, query);
   if (event !== undefined) return yield* explainEvent(lab, atUs, event);
   if (atUs >= nowUs) return yield* explainLatest(lab, timeless);
-  const rerun = yield* lab.rerun(atUs);
+  const replay = (): HostTask<WhyAnswer> => explainMoment(lab, atUs, timeless);
+  // Until then, the history can still get an entry that the answer has to mention.
+  const isOver = atUs + LAG_MAX_US < nowUs;
+  return yield* isOver ? lab.remember(`moment ${atUs} ${keyOf(timeless)}`, replay) : replay();
+}
+
+function* explainMoment(lab: Timeline, atUs: number, query: WhyQuery): HostTask<WhyAnswer> {
+  const rerun = lab.rerun(atUs);
   yield* rerun.runTo(atUs);
   const then = { ...lab, cluster: rerun.cluster, read: rerun.read, history: undefined };
-  const answer = yield* explainLatest(then, timeless);
+  const answer = yield* explainLatest(then, query);
   if (query.subject !== 'cluster') return { asOfUs: atUs, ...answer };
   const since = describeLag(lab, rerun, atUs);
   return {
@@ -122,9 +129,12 @@ function* explainDeletion(lab: Timeline, { query }: WhyAnswer): HostTask<WhyAnsw
   const key = typeof inquiry === 'object' && inquiry.goneKey;
   const deletion = key && findDeletion(now, key);
   if (!key || !deletion || !needsReplay(deletion)) return undefined;
-  const world = yield* worldAt(yield* lab.rerun(deletion.atUs), deletion.atUs);
-  const then = askAboutGone(world, key);
-  return then && { ...composeAnswer(world, query, then), asOfUs: deletion.atUs };
+  const { atUs, number } = deletion;
+  return yield* lab.remember(`deletion ${number} ${keyOf(query)}`, function* () {
+    const world = yield* worldAt(lab.rerun(atUs), atUs);
+    const then = askAboutGone(world, key);
+    return then && { ...composeAnswer(world, query, then), asOfUs: atUs };
+  });
 }
 
 /** A terminal has no strips, so `marks` lists the turning points and `mark/N` explains one. */

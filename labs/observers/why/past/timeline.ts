@@ -5,6 +5,7 @@ import type { HistoryLog } from '../../history/index.ts';
 import type { StateReader } from '../../state/index.ts';
 import { formatTime, present, type Finding, type Findings } from '../finding.ts';
 import { lowerFirst } from '../statement.ts';
+import type { WhyQuery } from '../why-shape.ts';
 import { World } from '../world.ts';
 
 export interface Run {
@@ -13,7 +14,7 @@ export interface Run {
   readonly isIncident: boolean;
 }
 
-/** A second run of the same lab. It only goes forward. */
+/** A second run of the same lab. It only goes forward, and can be read once `runTo` has run. */
 export interface Rerun extends Run {
   /** Includes the inputs of that microsecond. */
   runTo(atUs: number): HostTask;
@@ -23,11 +24,16 @@ export interface Timeline extends Run {
   /** Marks need it. For a command, it only saves a replay. */
   readonly history: HistoryLog | undefined;
   /** @throws {OutOfReach} If the run can't be repeated up to `untilUs`. */
-  rerun(untilUs: number): HostTask<Rerun>;
+  rerun(untilUs: number): Rerun;
+  /** Returns what `read` gave for an earlier question, so `read` may look only at the past. */
+  remember<T>(key: string, read: () => HostTask<T>): HostTask<T>;
 }
 
 /** Its message is for the reader. */
 export class OutOfReach extends Error {}
+
+/** Names a question about no particular moment, for `remember`. */
+export const keyOf = (query: WhyQuery): string => JSON.stringify(query);
 
 export const worldOf = ({ cluster, isIncident, read }: Run): World =>
   new World(cluster, read, isIncident);
