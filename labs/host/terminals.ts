@@ -82,6 +82,6 @@ export class Terminals {
   }
 }
 
-function isShell(argv: readonly string[]): boolean {
+export function isShell(argv: readonly string[]): boolean {
   return /(^|[-/])(ba)?sh$/.test(argv[0] ?? '');
 }

@@ -192,6 +192,33 @@ test('a phone shows a tall diagram whole, above an answer that scrolls', async (
   await expect(cue).toHaveCount(0);
 });
 
+test('a resting clock wakes unnoticed, and a replay for Why? shows progress', async ({ page }) => {
+  const lab = new LabPage(page);
+  const clock = lab.clock.locator('.q-clock');
+  await lab.open('/playground/?topology=stacked-1-2');
+  await lab.openClock();
+  await button(lab.lab, 'Skip 5 min').click();
+  await expect(clock).toHaveAttribute('data-resting', { timeout: 90_000 });
+  await expect(button(lab.lab, 'Pause')).toBeVisible();
+  await expect(lab.lab.locator('.q-narration')).not.toContainText(/paused/i);
+  const rested = await clock.innerText();
+
+  await lab.terminal('workstation').focus();
+  await lab.run('kubectl cordon worker-1');
+  await expect(lab.screen).toContainText('worker-1 cordoned');
+  await expect(clock).not.toHaveText(rested);
+  await expect(clock).not.toHaveAttribute('data-resting');
+
+  await lab.shape('power/worker-2').click();
+  await lab.lookBackAt('worker-2');
+  // A locator could miss a bar that's shown only briefly.
+  const progress = page.waitForFunction(() => document.querySelector('.q-why-panel progress'));
+  await button(lab.lab, 'Why?').click();
+  await progress;
+  await expect(answerOf(page)).toContainText('This is about the cluster at');
+  await expect(answerOf(page).getByRole('progressbar')).toHaveCount(0);
+});
+
 test('a team’s page hides Why? only until its step’s prediction is made', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);

@@ -82,6 +82,8 @@ export interface EtcdView {
   readonly has: (key: string) => boolean;
   /** The key-values under a prefix such as `/registry/pods/`, sorted by key. */
   readonly under: (path: string) => readonly KeyValue[];
+  /** The keys that a lease will delete when it expires. */
+  readonly leasedKeys: () => readonly string[];
   /** Every value of a key that hasn't been compacted, oldest first. */
   readonly history: (key: string) => readonly string[];
   /** Whether any member has a NOSPACE alarm. Writes are rejected until it is disarmed. */
@@ -284,6 +286,7 @@ function viewOf(server: EtcdServer): EtcdView {
     lastIndex: raftLog.lastIndex,
     has: (key) => store.index.at(key, store.revision) !== undefined,
     under: (path) => store.index.under(path, store.revision),
+    leasedKeys: () => store.leases.leases.flatMap(({ keys }) => [...keys]),
     history: (key) => store.index.versions(key).flatMap(({ kv }) => kv?.value ?? []),
     hasNoSpace: alarms.has('NOSPACE'),
     recentKeys: store.index.recentKeys,

@@ -94,7 +94,7 @@ export class Kernel implements Timers {
   settings: ClusterSettings = defaultSettings;
   /** True while a prebuilt cluster gets its own objects, which skip the checks that load code. */
   isInstalling = false;
-  /** Set only in an incident, whose check waits for components to retry. */
+  /** Set by a host, whose clock and incident checks wait for components to retry. */
   backOffs?: BackOffListener;
   /** Lets a host interrupt every `runTask`, including those of a boot, by yielding. */
   pause: (() => HostTask) | undefined;

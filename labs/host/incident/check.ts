@@ -24,7 +24,7 @@ import type { Cluster } from '../../topology/cluster.ts';
 import { generationOf } from '../../topology/generations.ts';
 import { injectFault } from '../inject-fault.ts';
 import type { CheckState } from '../protocol/incident.ts';
-import type { BackOffs } from './back-offs.ts';
+import type { BackOffs } from '../waits/back-offs.ts';
 import { trackRepairedHosts } from './repaired-hosts.ts';
 import { STEADY_US, type RequestHistory } from './request-history.ts';
 import type { SideEffects } from './side-effects/index.ts';

@@ -23,7 +23,7 @@ import type {
   TimelineEntry,
 } from '../protocol/incident.ts';
 import { HINT_COUNT, type Score } from '../protocol/incident-result.ts';
-import { BackOffs } from './back-offs.ts';
+import { BackOffs } from '../waits/back-offs.ts';
 import { Check, type CheckContext } from './check.ts';
 import { incidentCommand } from './command.ts';
 import {

@@ -274,7 +274,7 @@ export class Reporter {
     });
   }
 
-  #reportClock({ fastForward, isAsleep, isBusy, sleepCause, speed }: Pacer): void {
+  #reportClock({ fastForward, isAsleep, isBusy, isResting, sleepCause, speed }: Pacer): void {
     const { nowUs } = this.#session;
     const waiting = speed === 0 ? this.#waitingCommand() : undefined;
     const { skippedUs } = this.#session.cluster.kernel.calendar;
@@ -285,6 +285,7 @@ export class Reporter {
       isBusy,
       isAsleep,
       ...(sleepCause && { sleepCause }),
+      ...(isResting && { isResting }),
       ...(waiting && { waiting }),
       ...(fastForward && { fastForward }),
     };

@@ -10,12 +10,25 @@ const IDLE_MAX_US = 15 * MINUTE;
  */
 const HIDDEN_IDLE_MAX_US = 15 * SECOND;
 
-/** Stops an unattended lab's clock, because a reload has to replay all the simulated time. */
+/** How long nothing must be pending, since a deadline's effect follows a moment after it. */
+const BEFORE_REST_US = 10 * SECOND;
+/** Looking for what's pending reads the whole cluster, so it isn't done on every tick. */
+const REST_CHECK_US = 5 * SECOND;
+
+/**
+ * Stops an unattended lab's clock, because a reload has to replay all the simulated time.
+ *
+ * The clock rests while nothing is pending, which the reader doesn't have to end. If something
+ * stays pending, it runs up to a limit, and the page then says that the lab is paused.
+ */
 export class IdleLimit {
   #activeMs: number;
   #idleFromUs: number;
   #isHidden = false;
   #reached: SleepCause | undefined;
+  #isResting = false;
+  #checkedUs = 0;
+  #pendingUs = 0;
 
   constructor(nowMs: number, nowUs: number) {
     this.#activeMs = nowMs;
@@ -27,7 +40,25 @@ export class IdleLimit {
     return this.#reached;
   }
 
+  get isResting(): boolean {
+    return this.#isResting;
+  }
+
+  maybeRest(nowUs: number, isPending: () => boolean): void {
+    if (nowUs - this.#checkedUs < REST_CHECK_US) return;
+    this.#checkedUs = nowUs;
+    if (isPending()) this.#pendingUs = nowUs;
+    this.#isResting = nowUs - Math.max(this.#idleFromUs, this.#pendingUs) >= BEFORE_REST_US;
+  }
+
+  /** A rest costs a replay nothing, so it doesn't count toward the limit on real time. */
+  endRest(nowMs: number): void {
+    if (this.#isResting) this.#activeMs = nowMs;
+    this.#isResting = false;
+  }
+
   noteInput(nowMs: number, nowUs: number): void {
+    this.#isResting = false;
     this.#reached = undefined;
     this.#activeMs = nowMs;
     this.noteWait(nowUs);
@@ -50,7 +81,7 @@ export class IdleLimit {
   }
 
   check(nowMs: number, nowUs: number): void {
-    if (this.#reached !== undefined) return;
+    if (this.#reached !== undefined || this.#isResting) return;
     const idleUs = nowUs - this.#idleFromUs;
     if (idleUs >= IDLE_MAX_US) this.#reached = 'simulated-time';
     else if (this.#isHidden && idleUs >= HIDDEN_IDLE_MAX_US) this.#reached = 'hidden';

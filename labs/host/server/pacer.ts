@@ -70,9 +70,11 @@ export class Pacer {
   /** The pending tick. A timer can't be cancelled, so one that has been replaced does nothing. */
   #armed: { readonly ms: number } | undefined;
   /** How long a quiet lab chose to wait, which doesn't count as falling behind. */
-  #restMs = 0;
+  #quietMs = 0;
   /** Whether nothing is happening that a reader would see. */
   isQuiet = (): boolean => false;
+  /** Whether anything in a quiet lab is waiting for time to pass. */
+  isPending = (): boolean => true;
 
   /** @param speed Virtual seconds per real second. 0 is paused. */
   constructor(session: Session, clock: HostClock, speed: number, afterSlice: () => void) {
@@ -98,6 +100,11 @@ export class Pacer {
 
   get sleepCause(): SleepCause | undefined {
     return this.#idle.reached;
+  }
+
+  /** True while the clock stands still because nothing is pending. `refresh` ends that too. */
+  get isResting(): boolean {
+    return this.#idle.isResting;
   }
 
   /** True while the clock runs at 1×, and no command or external program is waiting for it. */
@@ -164,6 +171,7 @@ export class Pacer {
   /** Reports soon, even if the lab is quiet or paused. It doesn't count as an input. */
   refresh(): void {
     this.#follow();
+    this.#idle.endRest(this.#clock.now());
     this.#arm(0);
   }
 
@@ -195,21 +203,28 @@ export class Pacer {
       this.#idle.check(this.#clock.now(), this.#session.nowUs);
     }
     this.#slice();
+    if (this.#mayRest) this.#idle.maybeRest(this.#session.nowUs, this.isPending);
     this.#afterSlice();
-    if (this.#isStopped) return;
+    if (this.#isStopped || this.isResting) return;
     const isTyping = this.#clock.now() - this.#typedMs < TYPING_MS;
-    if (!this.isBusy) this.#restMs = 0;
+    if (!this.isBusy) this.#quietMs = 0;
     if (this.#session.isStalled) this.#arm(BUSY_TICK_MS);
     else if (this.isBusy) this.#arm(0);
-    else if (this.isQuiet()) this.#rest();
+    else if (this.isQuiet()) this.#tickQuietly();
     else if (this.#speed > 0 && !this.isAsleep) this.#arm(isTyping ? BUSY_TICK_MS : IDLE_TICK_MS);
     // While paused, keep ticking briefly after an input so that throttled reports are still sent.
     else if (isTyping) this.#arm(IDLE_TICK_MS);
   }
 
-  #rest(): void {
-    this.#restMs = Math.ceil((QUIET_TICK_US - (this.#session.nowUs % QUIET_TICK_US)) / MILLISECOND);
-    this.#arm(this.#restMs);
+  get #mayRest(): boolean {
+    return this.isInRealTime && !this.isBusy && !this.#session.isStalled && this.isQuiet();
+  }
+
+  #tickQuietly(): void {
+    this.#quietMs = Math.ceil(
+      (QUIET_TICK_US - (this.#session.nowUs % QUIET_TICK_US)) / MILLISECOND,
+    );
+    this.#arm(this.#quietMs);
   }
 
   /** The reader's chosen speed, unless a wait is being fast-forwarded. */
@@ -244,9 +259,9 @@ export class Pacer {
     const nowMs = this.#clock.now();
     const passedMs = Math.max(0, nowMs - this.#lastMs);
     this.#lastMs = nowMs;
-    const speedUs = this.isAsleep ? 0 : this.#speedNow * MILLISECOND;
+    const speedUs = this.isAsleep || this.isResting ? 0 : this.#speedNow * MILLISECOND;
     const baseUs = Math.max(this.#targetUs, this.#session.nowUs);
-    const lagUs = LAG_MS * speedUs + this.#restMs * MILLISECOND;
+    const lagUs = LAG_MS * speedUs + this.#quietMs * MILLISECOND;
     this.#targetUs = Math.min(baseUs + passedMs * speedUs, this.#session.nowUs + lagUs);
     if (this.#wait) this.#targetUs = Math.min(this.#targetUs, deadlineOf(this.#wait));
   }

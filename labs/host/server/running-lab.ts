@@ -23,6 +23,8 @@ import type { LogRequest } from '../protocol/logs.ts';
 import { replayTask } from '../replay.ts';
 import type { Reporter } from '../reporter/reporter.ts';
 import type { Session } from '../session.ts';
+import { BackOffs } from '../waits/back-offs.ts';
+import { isAnythingPending } from '../waits/pending.ts';
 import type * as tracing from '../reporter/trace-report.ts';
 import type { InsideReport } from '../reporter/inside-report.ts';
 import type { RequestReport } from '../reporter/request-report.ts';
@@ -44,6 +46,7 @@ export interface LabContext {
 export class RunningLab {
   readonly #context: LabContext;
   readonly #tape: TrafficRecorder;
+  readonly #backOffs = new BackOffs();
   #pacer: Pacer | undefined;
   /** Set when the Requests pane is first opened. */
   #requestReport: Promise<RequestReport> | undefined;
@@ -54,6 +57,7 @@ export class RunningLab {
   constructor(around: LabContext) {
     this.#context = around;
     this.#tape = new TrafficRecorder(around.session.cluster.kernel);
+    around.session.cluster.kernel.backOffs = this.#backOffs;
   }
 
   *complete(toolbox: Toolbox): HostTask {
@@ -75,9 +79,19 @@ export class RunningLab {
     const { clock, guarded, reporter, session } = this.#context;
     const pacer = new Pacer(session, clock, speed, () => guarded(() => reporter.report(pacer)));
     pacer.isQuiet = () => reporter.activity.isQuiet;
+    pacer.isPending = () => this.#isPending();
     reporter.activity.note();
     this.#pacer = pacer;
     session.beforeInput = (input) => this.#announce(input);
+  }
+
+  #isPending(): boolean {
+    const { reporter, session } = this.#context;
+    const { history, isInspected, state, steps } = reporter;
+    // An etcd lab draws every heartbeat, and the inspector shows logs and counters.
+    if (!state || !history || isInspected) return true;
+    const lab = { session, read: state.read, history, steps, backOffs: this.#backOffs };
+    return isAnythingPending(lab);
   }
 
   stop(): void {
@@ -89,7 +103,7 @@ export class RunningLab {
     const { reporter, session } = this.#context;
     const pacer = this.#pacer!;
     if (!PASSIVE.has(request.type)) {
-      if (reporter.activity.isQuiet) pacer.refresh();
+      if (reporter.activity.isQuiet || pacer.isResting) pacer.refresh();
       reporter.activity.note();
     }
     switch (request.type) {

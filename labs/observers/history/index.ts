@@ -61,6 +61,11 @@ export class HistoryLog {
     return Math.max(this.#scenes.startUs, this.#entries[0]!.atUs);
   }
 
+  /** About how long the cluster has shown no activity, apart from its routine traffic. */
+  get quietSeconds(): number {
+    return this.#quietSeconds;
+  }
+
   /** The most recent sample. */
   get latest(): Scene {
     return this.#latest;

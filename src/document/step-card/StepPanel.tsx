@@ -12,7 +12,7 @@ import { hasActed } from '../../lab/session/has-acted.ts';
 import { labelHintButton } from '../../lab/workspace/hint-label.ts';
 import SolveButton from '../../lab/workspace/SolveButton.tsx';
 import StepTask from './StepTask.tsx';
-import { waitSecondsOf } from './step-wait.ts';
+import { waitSecondsOf } from '../../../labs/host/protocol/step-wait.ts';
 import { announce } from '../../ui/announce.ts';
 
 const NO_HINT = 'This step has no written hint, but the lab can solve it.';

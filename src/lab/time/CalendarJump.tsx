@@ -31,7 +31,7 @@ export default function CalendarJump({ session }: { session: LabSession }) {
           </button>
         ))}
       </div>
-      <p class="q-calendar-note">
+      <p class="q-clock-note">
         It’s {date} on every host.{' '}
         {limit ?? 'A jump changes the date without simulating the days between.'}
       </p>

@@ -3,6 +3,8 @@ import type { LabSession } from '../session/lab-session.ts';
 import { formatSeconds } from '../../ui/format-clock.ts';
 import { formatLabDate } from '../session/lab-date.ts';
 
+export const RESTING_NOTE = 'The clock stops while nothing is pending, and resumes when you act.';
+
 /** Simulated time since the lab started, and the date once the calendar has jumped. */
 export default function Clock({ session }: { session: LabSession }) {
   // A lab that's being restored shows the time that it will arrive at.
@@ -13,10 +15,13 @@ export default function Clock({ session }: { session: LabSession }) {
     const { nowUs, skippedUs } = session.clock.value;
     return skippedUs === undefined ? undefined : formatLabDate(nowUs, skippedUs);
   }).value;
+  const isResting = useComputed(() => session.clock.value.isResting).value;
   return (
     <>
       {date !== undefined && <strong class="q-date">{date} </strong>}
-      <span class="q-clock">{time}</span>
+      <span class="q-clock" data-resting={isResting} title={isResting && RESTING_NOTE}>
+        {time}
+      </span>
     </>
   );
 }

@@ -4,7 +4,7 @@ import type { LabSession } from '../session/lab-session.ts';
 import type { Relay } from '../session/relay.ts';
 import Dropdown from '../../ui/Dropdown.tsx';
 import LazyTimeline from '../history/LazyTimeline.tsx';
-import Clock from './Clock.tsx';
+import Clock, { RESTING_NOTE } from './Clock.tsx';
 import LazyCalendarJump from './LazyCalendarJump.tsx';
 import SkipButton from './SkipButton.tsx';
 
@@ -50,6 +50,7 @@ export default function ClockMenu({ session, relay }: { session: LabSession; rel
           </button>
         ))}
       </div>
+      <p class="q-clock-note">{RESTING_NOTE}</p>
       <strong>Skip ahead</strong>
       <div class="q-row">
         {SKIP_SECONDS.map((seconds) => (

@@ -89,6 +89,8 @@ export class ChangeLog implements ChangeJournal {
   readonly goodStartsUs = new Map<string, number>();
   /** Counts the deletions and writes of API objects, for readers that cache what they derive. */
   apiWrites = 0;
+  /** When the latest change of any kind was made. */
+  latestUs = 0;
   /** The apps that the lesson is about, its main one first. They outrank the reader's changes. */
   readonly lessonApps: readonly string[];
   readonly #kernel: Kernel;
@@ -262,6 +264,7 @@ export class ChangeLog implements ChangeJournal {
   ): void {
     if (this.#kernel.isInstalling) return;
     if (kind === 'object' || kind === 'deletion') this.apiWrites++;
+    this.latestUs = this.#kernel.nowUs;
     const input = this.#inputOf(actor);
     this.#hasReaderActed ||= input !== undefined;
     const other = isCauseHidden() ? 'check' : this.#hasReaderActed ? undefined : 'setup';

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
 import { words } from '../../../../labs/lessons/wish/steps.ts';
-import { waitSecondsOf } from '../../../../src/document/step-card/step-wait.ts';
+import { waitSecondsOf } from '../../../../labs/host/protocol/step-wait.ts';
 import type { CommandTrace } from '../../../../labs/host/protocol/protocol.ts';
 import { LabState } from '../../../../src/lab/session/lab-state.ts';
 import { StepNavigator } from '../../../../src/lab/session/step-navigator.ts';

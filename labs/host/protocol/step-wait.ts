@@ -1,4 +1,4 @@
-import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
+import type { StepText } from '../../lessons/kit/definition/steps.ts';
 
 const DEFAULT_SECONDS = 60;
 

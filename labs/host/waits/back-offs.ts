@@ -1,8 +1,10 @@
 /*
- * Tells whether waiting can still help a fix. It can while a component that failed before the fix
- * hasn't tried again: a crashed container, an image pull, a controller's work queue, a connection
- * to etcd or the API server, or a node's pressure condition. Once the retry has failed too, the
- * back-off is only a symptom.
+ * Follows the components' back-offs: a crashed container, an image pull, a controller's work queue,
+ * a connection to etcd or the API server, or a node's pressure condition.
+ *
+ * For an incident, it tells whether waiting can still help a fix. It can while a component that
+ * failed before the fix hasn't tried again. Once the retry has failed too, the back-off is only a
+ * symptom.
  */
 import { SECOND, type BackOffListener, type Process } from '../../cluster/kernel/index.ts';
 
@@ -37,6 +39,11 @@ export class BackOffs implements BackOffListener {
     const own = this.#byProcess.get(process);
     const known = own?.get(key);
     if (known && known.untilUs > process.nowUs) own!.set(key, { ...known, untilUs: process.nowUs });
+  }
+
+  /** A retry can come well after its back-off, such as at a kubelet's next sync. */
+  isUnsettled(nowUs: number): boolean {
+    return this.#findEndingAfter(nowUs - RECOVERY_US).length > 0;
   }
 
   /** Whether a back-off may still be hiding the effect of a fix that was made by `fixedUs`. */
