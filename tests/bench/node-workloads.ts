@@ -1,5 +1,6 @@
 /* The workloads that run the simulator in Node, with their limits. */
 import { single, type Figure, type Workload } from './figure.ts';
+import { longLabWorkloads } from './long-lab-workloads.ts';
 
 /** Counts repeat exactly. The margin leaves room for changes that reorder a few events. */
 const COUNT_MARGIN_PERCENT = 5;
@@ -307,5 +308,6 @@ export const nodeWorkloads = [
   apiRequests,
   etcd,
   waits,
+  longLabWorkloads,
   incidents,
 ].flat();
