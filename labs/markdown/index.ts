@@ -26,6 +26,8 @@ export { FILE_BYTES_MAX } from './text.ts';
 /** The parser's time grows with the square of the number of lists and quotes. */
 export const LINES_MAX = 2_000;
 
+const LAB_KEYS = ['cluster', 'setup', 'quorate'];
+
 /** The Markdown that the reader sees of some consecutive sections. */
 type TextOf = (sections: readonly Section[], omitted?: readonly LineRange[]) => string;
 interface Outline extends Pick<MarkdownLab, 'opening' | 'steps' | 'closing' | 'closingBlocks'> {
@@ -94,7 +96,16 @@ export function readLabFile(
   const { version } = topology;
   const id = `markdown/${sha256Hex(new TextEncoder().encode(version + text)).slice(0, 16)}`;
   const isPinned = frontmatter.pin !== undefined;
-  const cluster = { topology, version, generation: topology.generation, isPinned, files, setup };
+  const hasLabSettings = isPinned || frontmatter.keys.some((key) => LAB_KEYS.includes(key));
+  const cluster = {
+    topology,
+    version,
+    generation: topology.generation,
+    isPinned,
+    hasLabSettings,
+    files,
+    setup,
+  };
   const skippedLines = sections.flatMap((section) => section.skippedLines);
   const inlineCommands = findInlineCommands(lines.slice(0, outline.debriefLine), elements);
   const isAdapted = settings !== undefined;

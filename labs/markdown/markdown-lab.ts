@@ -101,6 +101,8 @@ export interface MarkdownLab {
   readonly generation: number;
   /** Whether the frontmatter has `clusterGeneration`. */
   readonly isPinned: boolean;
+  /** Whether the frontmatter says anything about a cluster. */
+  readonly hasLabSettings: boolean;
   /** The contents of each file for the workstation, by absolute path. */
   readonly files: Readonly<Record<string, string>>;
   readonly setup: readonly Command[];
