@@ -288,7 +288,7 @@ describe.each(['reference/kubeadm-runbooks/upgrade', 'rehearse/upgrade-cluster']
     }
   });
 
-  // kubeadm-checks.test.ts shows what each of these checks refuses.
+  // kubeadm-checks.full.test.ts shows what each of these checks refuses.
   test.each([
     [/kubeadm upgrade (?:apply "|node \$)/, 'check_upgrade &&'],
     [/systemctl restart kubelet/, 'check_kubelet_upgrade &&'],
