@@ -30,12 +30,12 @@ const TOKEN = new RegExp(String.raw`#.*|[\d&]?>>?(?:&[\d-])?|${WORD}|<+|&&|\|\||
 const KEYWORD = /^(?:if|then|elif|else|fi|while|until|do|done|esac|[!{}]|time)$/;
 /** Programs that run another one, with their options that take a value. */
 const WRAPPERS = new Map([
-  ['sudo', /^-[ug]$/],
+  ['sudo', /^(?:-[CDgpu]|--(?:chdir|group|user))$/],
   ['env', /^-u$/],
   ['xargs', /^-[InPLd]$/],
   ['timeout', /^-[sk]$/],
 ]);
-export const SSH_VALUE_OPTION = /^-[ilopFJLRDP]$/;
+export const SSH_VALUE_OPTION = /^-[bceilmopwDEFIJLPRSW]$/;
 
 export function withoutHereDocuments(text: string): string {
   return text.replaceAll(HERE_DOCUMENT, '$2');
@@ -112,7 +112,12 @@ function withInnerCalls(call: Call, depth: number): Call[] {
       isBounded: isBounded || one.isBounded,
       isOptional: isOptional || one.isOptional,
     }));
-  if (/^(?:ba)?sh$/.test(program) && args[0] === '-c') return inner(args[1] ?? '');
+  if (/^(?:ba)?sh$/.test(program) && /^-[a-z]*c$/.test(args[0] ?? '')) return inner(args[1] ?? '');
+  if (program === 'su') return [call, ...valuesOf(args, '-c', '--command').flatMap(inner)];
+  if (program === 'find') return [call, ...valuesOf(args, '-exec').flatMap(inner)];
+  if (/^(?:command|exec|nohup)$/.test(program) && /^\w/.test(args[0] ?? '')) {
+    return [call, ...withInnerCalls({ ...call, program: args[0]!, args: args.slice(1) }, depth)];
+  }
   if (program !== 'ssh') return [call];
   const [remote = '', ...rest] = args.slice(findOperand(args, SSH_VALUE_OPTION));
   const script = rest.slice(findOperand(rest, SSH_VALUE_OPTION)).join(' ');

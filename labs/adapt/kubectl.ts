@@ -33,13 +33,23 @@ const VALUE_OPTION = new RegExp(`^(?:-[nlocfpLkv]|--(?:${VALUE_OPTIONS.join('|')
 const TAKES_TYPE = words(`get describe delete edit patch label annotate scale autoscale expose wait
   taint top rollout set`);
 
-export function parseKubectl(call: Call): Kubectl | undefined {
-  if (call.program !== 'kubectl' && call.program !== 'k') return undefined;
-  const end = call.args.includes('--') ? call.args.indexOf('--') : call.args.length;
-  const args = call.args.slice(0, end);
+function findOwnArgs({ args }: Call): readonly string[] {
+  return args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+}
+
+/** The verb, and the other words before `--` that aren't options. */
+export function kubectlOperands(call: Call): string[] {
+  const args = findOwnArgs(call);
   // For `logs`, these two are --follow and --previous.
   const plain = args.includes('logs') ? args.filter((arg) => !/^-[fp]$/.test(arg)) : args;
-  const [verb = '', ...operands] = operandsOf(plain, VALUE_OPTION);
+  return operandsOf(plain, VALUE_OPTION);
+}
+
+export function parseKubectl(call: Call): Kubectl | undefined {
+  if (call.program !== 'kubectl' && call.program !== 'k') return undefined;
+  const args = findOwnArgs(call);
+  const end = args.length;
+  const [verb = '', ...operands] = kubectlOperands(call);
   const hasSubcommand = /^(?:rollout|set|config|certificate|auth|cluster-info)$/.test(verb);
   const subcommand = hasSubcommand ? (operands.shift() ?? '') : '';
   const images = subcommand === 'image' ? operands.filter((one) => /^[^*]+=/.test(one)) : [];

@@ -15,6 +15,7 @@ import { findMissingProgram, findObstacle, isAbbreviated, isInstalled } from './
 import { findAddresses, findInputs, findUnits, isLoopback, type Address } from './operands.ts';
 import { findPlaceholders } from './placeholders.ts';
 import { entersContainer } from './shells.ts';
+import { findLackingSubcommand } from './subcommands.ts';
 import { findUpgradeStep, type Upgrade } from './upgrade.ts';
 import { findReadVariables } from './variables.ts';
 
@@ -147,6 +148,8 @@ export class ManualSteps {
     if (custom && !isTypo && !(this.#history + manifest).includes('CustomResourceDefinition')) {
       return `The lab’s cluster has no resource type \`${custom}\`.`;
     }
+    const lackingInPod = inner.map(findLackingSubcommand).find(Boolean);
+    if (lackingInPod) return `The lab doesn’t have \`${lackingInPod}\`.`;
     const outside = inner.flatMap(findAddresses).find(({ host }) => INTERNET.test(host));
     if (outside) return this.#checkAddress(outside, command);
     const name = targets[0]?.name.replace(/-\d+$/, '') ?? '';

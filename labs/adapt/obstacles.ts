@@ -1,14 +1,9 @@
 /* The reasons, apparent from a call alone, why the lab can't run it. */
 import { operandsOf, type Call } from './calls.ts';
-import {
-  BUILTINS,
-  CRICTL_COMMANDS,
-  KUBECTL_COMMANDS,
-  MISSING_FEATURES,
-  PROGRAMS,
-} from './inventory.ts';
+import { BUILTINS, MISSING_FEATURES, PROGRAMS } from './inventory.ts';
 import { parseKubectl, type Kubectl } from './kubectl.ts';
 import { crictlOperands, etcdOperands } from './operands.ts';
+import { findLackingSubcommand } from './subcommands.ts';
 import { findNearMiss } from '../markdown/near-miss.ts';
 
 const ENDLESS = 'It runs until you press Ctrl-C.';
@@ -18,14 +13,25 @@ export function isInstalled(program: string): boolean {
   return PROGRAMS.has(program) || BUILTINS.includes(program) || /^(?:for|k|)$/.test(program);
 }
 
-export function findMissingProgram({ isOptional, program }: Call): string | undefined {
-  if (isInstalled(program) || isOptional || /[$/]/.test(program)) return undefined;
+/** An array's callback. It needs the later calls, since `docker ps || crictl ps` works anyway. */
+export function findMissingProgram(
+  call: Call,
+  index: number,
+  calls: readonly Call[],
+): string | undefined {
+  const { isOptional, program } = call;
+  const hasFallback = isOptional && calls.slice(index + 1).some(doesWork);
+  if (isInstalled(program) || hasFallback || /[$/]/.test(program)) return undefined;
   // A typo is the runbook's mistake, which the test should report.
   const isTypo = program.startsWith('k') && !/^kube(?:ctx|ns|one|cm)$/.test(program);
   if (isTypo && findNearMiss(program, ['kubectl'])) return undefined;
   if (program === 'etcd')
     return 'The lab starts etcd itself, and its nodes have no `etcd` program.';
   return `The lab doesn’t have \`${program}\`.`;
+}
+
+function doesWork({ program }: Call): boolean {
+  return PROGRAMS.has(program) && !/^(?:\[|echo|false|printf|test|true)$/.test(program);
 }
 
 /** Dots in a message or a pattern are meant as they are. */
@@ -54,20 +60,22 @@ export function findObstacle(call: Call): string | undefined {
   if (/^(?:vim?|nano|editor)$/.test(program)) return EDITOR;
   if (program === 'systemctl' && args[0] === 'edit') return EDITOR;
   if (!isBounded && isEndless(call)) return ENDLESS;
+  if (kubectl?.verb === 'kustomize' || kubectl?.args.includes('-k')) {
+    return 'The lab doesn’t have Kustomize.';
+  }
 
   const options = args.map((arg) => `${program} ${arg.split('=')[0]}`);
   const subcommand = [program, ...args.slice(0, 2)].join(' ');
-  const option = [...options, subcommand].find((one) => MISSING_FEATURES.includes(one));
+  const option =
+    [...options, subcommand].find((one) => MISSING_FEATURES.includes(one)) ??
+    findLackingSubcommand(call);
   if (option) return `The lab doesn’t have \`${option}\`.`;
   if (kubectl) return findKubectlObstacle(kubectl, isBounded);
   const moved = /^snapshot (?:restore|status)/.exec(etcdOperands(call).join(' '))?.[0];
   if (program === 'etcdctl' && moved) {
     return `The lab has etcd 3.6, where this command is \`etcdutl ${moved}\`.`;
   }
-  const [verb, container = ''] = crictlOperands(call);
-  if (verb !== undefined && !CRICTL_COMMANDS.includes(verb)) {
-    return `The lab doesn’t have \`crictl ${verb}\`.`;
-  }
+  const [, container = ''] = crictlOperands(call);
   if (/^[\da-f]{10,}$/.test(container)) {
     return 'That container is from another cluster. Use an ID from `crictl ps`.';
   }
@@ -96,12 +104,6 @@ function isEndless(call: Call): boolean {
 function findKubectlObstacle(kubectl: Kubectl, isBounded: boolean): string | undefined {
   const { args, inner, verb } = kubectl;
   if (verb === 'edit') return EDITOR;
-  if (verb === 'kustomize' || args.includes('-k')) return 'The lab doesn’t have Kustomize.';
-
-  const isOther = /^(?!help$|options$)[a-z]/.test(verb) && !KUBECTL_COMMANDS.includes(verb);
-  if (isOther && !findNearMiss(verb, KUBECTL_COMMANDS)) {
-    return `The lab doesn’t have \`kubectl ${verb}\`.`;
-  }
   if (isBounded || args.includes('--help')) return undefined;
   const option = verb === 'logs' ? /^(?:-f|--follow(?:=true)?)$/ : /^(?:-w|--watch(?:-only)?)$/;
   const isWatch = verb !== 'rollout' && args.some((arg) => option.test(arg));
