@@ -143,6 +143,8 @@ export interface Generation {
   readonly sshSkipsTtyWithoutInput?: true;
   /** Whether a playground's workstation has /root/rules, whose files change the cluster's rules. */
   readonly hasRuleFiles?: true;
+  /** Whether kubectl has `create secret docker-registry`. */
+  readonly createsRegistrySecrets?: true;
 
   /** Whether an incident's check waits for back-offs. */
   readonly checkAwaitsBackOffs: boolean;
@@ -249,6 +251,7 @@ const ninth: Generation = {
   refusesServiceSubnet: true,
   sshSkipsTtyWithoutInput: true,
   hasRuleFiles: true,
+  createsRegistrySecrets: true,
 };
 
 /** Numbered from 1. */

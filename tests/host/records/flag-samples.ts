@@ -52,6 +52,7 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   refusesServiceSubnet: ['b6d28c908/generation-8', '--service-cidr'],
   sshSkipsTtyWithoutInput: ['b6d28c908/generation-8', 'ssh -n -t'],
   hasRuleFiles: ['3cefc79eb/generation-8-rules', 'mkdir rules'],
+  createsRegistrySecrets: ['e83553bdb/generation-8-registry-secret', 'docker-registry'],
 };
 
 /** For these, the command passes another step, and its exit status stays the same. */

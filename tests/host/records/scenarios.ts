@@ -68,6 +68,11 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
 
   // The rest exercise the flags of earlier generations: see flag-samples.ts.
   'generation-8-rules': { lab: 'playground/etcd-1', generation: 8, lines: ['mkdir rules'] },
+  'generation-8-registry-secret': {
+    lab: 'playground/stacked-1-2',
+    generation: 8,
+    lines: ['kubectl create secret docker-registry pull --docker-username=a --docker-password=b'],
+  },
   'rule-file-1': {
     lab: 'playground/stacked-1-2',
     lines: [

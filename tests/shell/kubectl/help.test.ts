@@ -24,7 +24,8 @@ test.each([
   ['completion', 'error: Shell not specified.'],
   ['completion zsh', 'kubectl completion zsh is not part of this lab'],
   ['create svc frob', 'unknown command "frob"\nSee \'kubectl create service -h\''],
-  ['create secret docker-registry a', 'kubectl create secret docker-registry is not part'],
+  ['set subject a', 'kubectl set subject is not part'],
+  ['create secret docker-registry a', 'either --from-file or the combination of'],
 ])('kubectl %s fails with an explanation', (line, message) => {
   const { code, stderr } = workstation.run(`kubectl ${line}`);
   expect(stderr).toContain(message);

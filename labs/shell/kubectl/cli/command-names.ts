@@ -6,7 +6,6 @@ export const unsupportedCommands: readonly (readonly [name: string, alias?: stri
   ['apply set-last-applied'],
   ['auth reconcile'],
   ['config set'],
-  ['create secret docker-registry'],
   ['set subject'],
 ];
 

@@ -22,7 +22,9 @@ import {
 } from '../commands/create/role.ts';
 import {
   createGenericSecret,
+  createRegistrySecret,
   createTlsSecret,
+  registrySecretFlags,
   secretFlags,
   tlsSecretFlags,
 } from '../commands/create/secret.ts';
@@ -115,6 +117,7 @@ export const commands: readonly Command[] = [
   { name: 'create quota', aliases: ['create resourcequota'], flags: quotaFlags, run: createQuota },
   { name: 'create role', flags: roleFlags, run: createRole },
   { name: 'create rolebinding', flags: roleBindingFlags, run: createRoleBinding },
+  { name: 'create secret docker-registry', flags: registrySecretFlags, run: createRegistrySecret },
   { name: 'create secret generic', flags: secretFlags, run: createGenericSecret },
   { name: 'create secret tls', flags: tlsSecretFlags, run: createTlsSecret },
   {

@@ -469,6 +469,12 @@ kubectl create rolebinding admin --clusterrole=admin --user=user1 --user=user2 -
 
 # Create a role binding for service account monitoring:sa-dev using the admin role
 kubectl create rolebinding admin-binding --role=admin --serviceaccount=monitoring:sa-dev`,
+  'create secret docker-registry': `
+# If you do not already have a .dockercfg file, create a dockercfg secret directly
+kubectl create secret docker-registry my-secret --docker-server=DOCKER_REGISTRY_SERVER --docker-username=DOCKER_USER --docker-password=DOCKER_PASSWORD --docker-email=DOCKER_EMAIL
+
+# Create a new secret named my-secret from ~/.docker/config.json
+kubectl create secret docker-registry my-secret --from-file=path/to/.docker/config.json`,
   'create secret generic': `
 # Create a new secret named my-secret with keys for each file in folder bar
 kubectl create secret generic my-secret --from-file=path/to/bar

@@ -74,7 +74,15 @@ const rows: readonly (readonly [flags: readonly Flag[], commands: readonly strin
   ],
   [[bool('edit')], ['create']],
   [[bool('windows-line-endings')], ['create', 'edit']],
-  [[bool('append-hash')], ['create configmap', 'create secret generic', 'create secret tls']],
+  [
+    [bool('append-hash')],
+    [
+      'create configmap',
+      'create secret docker-registry',
+      'create secret generic',
+      'create secret tls',
+    ],
+  ],
   [[list('filename', 'f')], ['debug', 'exec', 'run']],
   [[bool('interactive', 'i'), text('raw')], ['delete']],
   [[{ ...bool('server-print'), initial: 'true' }], ['get']],

@@ -13,8 +13,16 @@ export const dataFlags: readonly Flag[] = [
 /** Returns a failure for an invalid or duplicate key. */
 export type CheckKey = (key: string, data: Readonly<Record<string, string>>) => Failure | undefined;
 
-/** Collects the data from the `--from-*` flags. Fails on a missing file or an invalid key. */
-export function readData(session: Session, checkKey: CheckKey): Record<string, string> | Failure {
+/**
+ * Collects the data from the `--from-*` flags. Fails on a missing file or an invalid key.
+ *
+ * @param fileKey the key for a file that has none, instead of the file's name
+ */
+export function readData(
+  session: Session,
+  checkKey: CheckKey,
+  fileKey?: string,
+): Record<string, string> | Failure {
   const data: Record<string, string> = {};
   const add = (key: string, value: string): Failure | undefined => {
     const wrong = checkKey(key, data);
@@ -22,7 +30,8 @@ export function readData(session: Session, checkKey: CheckKey): Record<string, s
     return wrong;
   };
   for (const source of session.list('from-file').flatMap((names) => names.split(','))) {
-    const failed = addFile(session, source, add);
+    const needsKey = fileKey !== undefined && !source.includes('=');
+    const failed = addFile(session, needsKey ? `${fileKey}=${source}` : source, add);
     if (failed) return failed;
   }
   for (const source of session.list('from-literal')) {

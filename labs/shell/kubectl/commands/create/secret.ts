@@ -19,6 +19,16 @@ export const tlsSecretFlags: readonly Flag[] = [
   make.text('cert'),
   make.text('key'),
 ];
+export const registrySecretFlags: readonly Flag[] = [
+  ...generatorFlags,
+  make.text('docker-email'),
+  make.text('docker-password'),
+  make.text('docker-server', 'https://index.docker.io/v1/'),
+  make.text('docker-username'),
+  make.list('from-file'),
+];
+
+const DOCKER_CONFIG_KEY = '.dockerconfigjson';
 
 /** Source: kubectl pkg/cmd/create/create_secret.go */
 export function* createGenericSecret(session: Session): Task<number | Failure> {
@@ -44,6 +54,41 @@ const checkKey: CheckKey = (key, data) => {
   if (!(key in data)) return undefined;
   return new Failure(`cannot add key ${key}, another key by that name already exists`);
 };
+
+/** Source: kubectl pkg/cmd/create/create_secret_docker.go */
+export function* createRegistrySecret(session: Session): Task<number | Failure> {
+  if (!session.process.kernel.settings.createsRegistrySecrets) {
+    return new Failure('kubectl create secret docker-registry is not part of this lab');
+  }
+  const name = readName(session, 'create secret docker-registry');
+  if (name instanceof Failure) return name;
+  const data =
+    session.list('from-file').length > 0
+      ? readData(session, checkKey, DOCKER_CONFIG_KEY)
+      : makeDockerConfig(session);
+  if (data instanceof Failure) return data;
+  return yield* send(session, name, 'kubernetes.io/dockerconfigjson', data);
+}
+
+function makeDockerConfig(session: Session): Record<string, string> | Failure {
+  const username = session.text('docker-username');
+  const password = session.text('docker-password');
+  const server = session.text('docker-server');
+  if (username === '' || password === '' || server === '') {
+    return new Failure(
+      'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
+    );
+  }
+  const email = session.text('docker-email') || undefined;
+  const auth = encodeBase64(`${username}:${password}`);
+  const config = JSON.stringify({ auths: { [server]: { username, password, email, auth } } });
+  // Go's encoder escapes these, which shows in a password.
+  const escaped = config.replaceAll(
+    /[<>&\u2028\u2029]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
+  return { [DOCKER_CONFIG_KEY]: escaped };
+}
 
 /** Source: kubectl pkg/cmd/create/create_secret_tls.go */
 export function* createTlsSecret(session: Session): Task<number | Failure> {
