@@ -25,6 +25,8 @@ export interface Figure {
   readonly compare?: 'always' | 'if-selected';
   /** `--against` takes one pair, because a run takes minutes or always gives the same value. */
   readonly isMeasuredOnce?: boolean;
+  /** `--against` starts with at most this many pairs, because each is slow. */
+  readonly pairsMax?: number;
 }
 
 /** `slow` is throttled: see measures/slow-site.ts. */
@@ -39,7 +41,10 @@ export interface Workload {
   readonly needsSite?: boolean;
   /** For `--against`: what to sample in Chromium, on each checkout's site. */
   readonly inChromium?: { readonly connection?: Connection } & (
-    { readonly chapter: Chapter } | { readonly sample: (place: BrowserSite) => Promise<number> }
+    | { readonly chapter: Chapter }
+    | { readonly sample: (place: BrowserSite) => Promise<number> }
+    // For a tool that starts its own Chromium. One run gives every figure of the workload.
+    | { readonly audit: (checkout: string) => Promise<Readings> }
   );
   /**
    * Imports its code when called, so that the tables load without the simulator.

@@ -2,6 +2,7 @@
 import { firstAnswer, firstAnswerLimitsKb, totalKb } from '../../scripts/check/sizes.ts';
 import { demoWorkloads } from './demo-workloads.ts';
 import { single, type Workload } from './figure.ts';
+import { pageWorkloads } from './page-workloads.ts';
 import { inChromium, waitWorkloads } from './wait-workloads.ts';
 
 const TASK_TARGET_MS = 50;
@@ -93,6 +94,7 @@ export const siteWorkloads: Workload[] = [
   ...waitWorkloads,
   designer,
   ...demoWorkloads,
+  ...pageWorkloads,
   ...blocks,
 ].map((workload) => ({
   ...workload,

@@ -57,7 +57,8 @@ export async function withSite<T>(
 ): Promise<T> {
   const site = join(checkout, 'dist');
   if (!existsSync(site)) throw new Error(`${site} is missing: run npm run build there first.`);
-  if (connection === 'slow') return withSlowSite(`${site}/`, use);
+  if (connection === 'slow')
+    return withCompressedSite(checkout, (origin) => withSlowConnection(origin, use));
   const server = await preview({
     configFile: false,
     root: checkout,
@@ -71,13 +72,17 @@ export async function withSite<T>(
   }
 }
 
-/** Bytes matter here, so this compresses and lets browsers cache, as `quorate serve` does. */
-async function withSlowSite<T>(site: string, use: (origin: string) => Promise<T>): Promise<T> {
+/** For when bytes matter: this compresses and lets browsers cache, as `quorate serve` does. */
+export async function withCompressedSite<T>(
+  checkout: string,
+  use: (origin: string) => Promise<T>,
+): Promise<T> {
+  const site = join(checkout, 'dist/');
   const paths: string[] = listFiles(site);
   const files = new Map(paths.map((file) => [file, (): Buffer => readFileSync(site + file)]));
   const { address, close } = await serveSite(files, await freePort());
   try {
-    return await withSlowConnection(new URL(address).origin, use);
+    return await use(new URL(address).origin);
   } finally {
     close();
   }

@@ -1,5 +1,5 @@
 /* `--against`: compares times with another checkout, on this machine and under the same load. */
-import type { Figure, Workload } from '../figure.ts';
+import type { Figure, Readings, Workload } from '../figure.ts';
 import { gzippedKilobytes, isWorkerScript, visit, type Visit } from '../measures/first-answer.ts';
 import type { Chapter } from '../measures/first-commands.ts';
 import { withChromium, withSite, type BrowserSite } from '../measures/lab-in-chromium.ts';
@@ -9,19 +9,24 @@ import { measure, valueOf } from './measure.ts';
 import { measurePairs, type Side } from './pairs.ts';
 import { judgePairs, type Pair, type Verdict } from './verdict.ts';
 
+/** The runs of a workload's audit so far, which its figures share. */
+type Audits = Record<Side, Readings[]>;
+
 export function compare(workloads: Workload[], against: string, runs: number): Promise<Verdict[]> {
   const needsSite = workloads.some((workload) => workload.needsSite);
   return withCheckout(against, needsSite, async (checkout) => {
     const verdicts: Verdict[] = [];
     let isBuilt: boolean | undefined;
     for (const workload of workloads) {
+      const audits: Audits = { ours: [], theirs: [] };
       for (const figure of workload.figures) {
         try {
           if (workload.needsSite && !(isBuilt ??= buildSite(root))) {
             throw new Error('the site failed to build');
           }
           const sample = workload.inChromium ? inChromium : inNode;
-          verdicts.push(await sample(workload, figure, checkout, runs));
+          const pairs = Math.min(runs, figure.pairsMax ?? runs);
+          verdicts.push(await sample(workload, figure, checkout, pairs, audits));
         } catch (error) {
           verdicts.push({ id: figure.id, status: 'failed', note: (error as Error).message });
         }
@@ -39,13 +44,23 @@ async function inNode(workload: Workload, figure: Figure, checkout: string, runs
 }
 
 /** Both builds share one browser, so the times aren't scaled to the reference machine. */
-function inChromium(
+async function inChromium(
   workload: Workload,
   figure: Figure,
   checkout: string,
   runs: number,
+  audits: Audits,
 ): Promise<Verdict> {
   const how = workload.inChromium!;
+  if ('audit' in how) {
+    const used = { ours: 0, theirs: 0 };
+    const sample = async (side: Side): Promise<number> => {
+      const run = used[side]++;
+      audits[side][run] ??= await how.audit(side === 'ours' ? root : checkout);
+      return valueOf(figure, audits[side][run]);
+    };
+    return report(figure, await measurePairs(figure, runs, sample));
+  }
   const compareSites = async (sites: Record<Side, BrowserSite>): Promise<Verdict> => {
     if ('chapter' in how) return firstAnswer(figure, how.chapter, sites, runs);
     return report(figure, await measurePairs(figure, runs, (side) => how.sample(sites[side])));
