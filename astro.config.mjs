@@ -85,6 +85,7 @@ export default defineConfig({
         'run',
         'quiz',
         'notice',
+        'offscreen',
         'print',
         'embed',
         'forced-colors',

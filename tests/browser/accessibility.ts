@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
+import { layOutWholePage } from './whole-page.ts';
 
 const axeFile = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
@@ -29,6 +30,7 @@ async function findInTheme(
   colorScheme: 'light' | 'dark',
   rules: Parameters<AxeBuilder['options']>[0] = {},
 ): Promise<string[]> {
+  await layOutWholePage(page);
   // AxeBuilder would inject the unminified source twice per scan, so it gets a stub instead.
   const isLoaded = await page.evaluate(() => 'axe' in globalThis);
   if (!isLoaded) await page.evaluate(readFileSync(axeFile, 'utf8'));

@@ -7,6 +7,7 @@ import { findMarkupViolations, findViolations } from './accessibility.ts';
 import { findFigureFlaws } from './figure-flaws.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
+import { layOutWholePage } from './whole-page.ts';
 
 /** Incident pages share one template and each would boot a cluster, so only one is tested. */
 const isSkippedIncident = (address: string): boolean =>
@@ -106,6 +107,7 @@ async function checkPage(page: Page, address: string): Promise<void> {
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 390, height: 844 });
   const response = await page.goto(address, { waitUntil: 'networkidle' });
+  await layOutWholePage(page);
 
   check(response?.status(), address).toBe(200);
   await check(page, address).toHaveTitle(/\S/);
