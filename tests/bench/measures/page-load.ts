@@ -22,7 +22,7 @@ interface Report {
   readonly audits: { readonly 'total-blocking-time': { readonly numericValue: number } };
 }
 
-/** One run of Lighthouse, whose default settings are a phone's. It fails if the page doesn't load. */
+/** One run of Lighthouse, whose default settings are a phone's. */
 export async function runLighthouse(
   checkout: string,
   path: string,
