@@ -90,6 +90,7 @@ export const features: readonly Feature[] = [
       'answers',
       'essay',
       'every-embed',
+      'figure-presses',
       'figure-limits',
       'front-pages',
       'rules',
