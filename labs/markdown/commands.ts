@@ -128,7 +128,8 @@ function readHereDocument(opener: string, rest: readonly string[]): string[] {
   return end === -1 ? [] : [...rest.slice(0, end).map(straightenYaml), delimiter!];
 }
 
-function isComplete(text: string): boolean {
+/** Whether bash would run this text instead of prompting for more. */
+export function isComplete(text: string): boolean {
   const { kind } = parseScript(text);
   // The parser rejects a `{` that only comments follow, although its commands may come next.
   if (kind === 'error') return parseScript(text.replaceAll(/\s#.*/g, '')).kind !== 'incomplete';

@@ -109,7 +109,8 @@ export function readLabFile(
   const skippedLines = sections.flatMap((section) => section.skippedLines);
   const inlineCommands = findInlineCommands(lines.slice(0, outline.debriefLine), elements);
   const isAdapted = settings !== undefined;
-  const notes = { values, manualSteps, skippedLines, inlineCommands, warnings };
+  const lookups = settings?.values.flatMap(({ lookup }) => lookup ?? []) ?? [];
+  const notes = { values, lookups, manualSteps, skippedLines, inlineCommands, warnings };
   const naming = { id, title, isTitleInFrontmatter: frontmatter.title !== undefined };
   return { ...naming, isIncident, isAdapted, ...cluster, visibleText, ...notes, ...outline };
 }

@@ -27,7 +27,17 @@ export interface Warning {
 /** A placeholder, variable or host name in a runbook, and what the lab uses instead. */
 export interface FilledValue {
   readonly placeholder: string;
+  /** For a lookup, the command substitution that gives the value. */
   readonly value: string;
+  readonly lookup?: Lookup;
+}
+
+/** How a placeholder gets its value from the cluster, each time that a command uses it. */
+export interface Lookup {
+  /** The argument of `lab lookup`. */
+  readonly name: string;
+  readonly placeholder: string;
+  readonly command: string;
 }
 
 /** Where a value is in a command's text, including any quoting that it needed. */
@@ -119,6 +129,7 @@ export interface MarkdownLab {
   readonly debriefLine?: number;
   /** The values in the commands that the reader sees. Others could give an answer away. */
   readonly values: readonly FilledValue[];
+  readonly lookups: readonly Lookup[];
   readonly manualSteps: readonly ManualStep[];
   /** The opening fences of the `skip` blocks. */
   readonly skippedLines: readonly number[];

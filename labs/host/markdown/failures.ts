@@ -13,6 +13,14 @@ export function findUnknownProgram(output: string): string | undefined {
   return /^-?bash: (?:line \d+: )?(\S+): command not found$/m.exec(output)?.[1];
 }
 
+/** Starts the complaint of `lab lookup`. */
+export const LOOKUP_FAILED = 'lab lookup: ';
+
+/** A command substitution's exit code is lost, so the command around it may still exit with 0. */
+export function findFailedLookup(output: string): string | undefined {
+  return new RegExp(`${LOOKUP_FAILED}(.*)`).exec(output)?.[1];
+}
+
 export function quoteCommand({ text }: Pick<Command, 'text'>): string {
   const shown = text.split('\n')[0]!.slice(0, QUOTED_LENGTH_MAX);
   return `\`${shown}${shown === text ? '' : '…'}\``;

@@ -1,12 +1,14 @@
 /* The `lab` command, which lets a Markdown file cause the faults that no real command can. */
 import { MILLISECOND, sleep, type Program } from '../../cluster/kernel/index.ts';
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
+import type { Lookup } from '../../markdown/markdown-lab.ts';
 import { suggest } from '../../markdown/near-miss.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { staticPodNames } from '../../topology/static-pods.ts';
 import { injectFault } from '../inject-fault.ts';
 import { findJumpProblem } from '../protocol/calendar.ts';
+import { lookupCommand } from './lookup.ts';
 
 type Parameter = 'HOST' | 'SERVICE' | 'ZONE' | 'MS' | 'PERCENT' | 'DAYS';
 
@@ -103,8 +105,11 @@ With ${ONE_WAY}, a network fault affects only packets from the first host to the
 This command belongs to the lab. A real cluster doesn't have it.
 `;
 
-export function labCommand(cluster: Cluster): Program {
-  return function* (process, [, name = 'help', ...values]) {
+export function labCommand(cluster: Cluster, lookups: readonly Lookup[] = []): Program {
+  const lookUp = lookupCommand(cluster, lookups);
+  return function* (process, argv, env) {
+    const [, name = 'help', ...values] = argv;
+    if (name === 'lookup' && lookups.length > 0) return yield* lookUp(process, argv, env);
     if ([name, ...values].some((word) => ['help', '--help', '-h'].includes(word))) {
       yield* process.print(USAGE);
       return 0;

@@ -26,7 +26,10 @@ export function describeLab(file: MarkdownLab): LessonText {
 
 function formatValues({ values }: MarkdownLab): string {
   if (values.length === 0) return '';
-  const rows = values.map(({ placeholder, value }) => `    ${placeholder} → ${value || '(empty)'}`);
+  const rows = values.map(({ lookup, placeholder, value }) => {
+    const shown = lookup ? `looked up with ${lookup.command}` : value || '(empty)';
+    return `    ${placeholder} → ${shown}`;
+  });
   return `Values filled in for this lab:\n\n${rows.join('\n')}\n\n`;
 }
 

@@ -38,7 +38,7 @@ export class MarkdownRun {
   /** Throws a `LabFileError` if a setup command fails. */
   static *start(session: Session, file: MarkdownLab, between?: () => void): HostTask<MarkdownRun> {
     const { cluster } = session;
-    const programs = new Map([['/usr/local/bin/lab', labCommand(cluster)]]);
+    const programs = new Map([['/usr/local/bin/lab', labCommand(cluster, file.lookups)]]);
     for (const machine of cluster.machines.values()) machine.addPrograms(programs);
     for (const command of file.setup) yield* runSetup(cluster, command, between);
     if (file.setup.length > 0) yield* cluster.kernel.runTask(session.nowUs + SETTLE_US, between);

@@ -2,7 +2,7 @@ import { Cause, MILLISECOND, SECOND, withCause, type Process } from '../../clust
 import type { Machine } from '../../cluster/machine/index.ts';
 import type { CheckBlock, MarkdownStep } from '../../markdown/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
-import { findUnknownProgram, NOT_FOUND, type Outcome } from './failures.ts';
+import { findFailedLookup, findUnknownProgram, NOT_FOUND, type Outcome } from './failures.ts';
 
 const CHECK_TIMEOUT_US = 10 * SECOND;
 /** The pause between two runs. A command that ends cuts it short. */
@@ -107,12 +107,13 @@ export class ShellChecks {
     while (process.state !== 'exited' && kernel.nowUs < deadlineUs) yield;
     const outcome = process.exit?.code ?? (host.isOn ? 'timeout' : 'off');
     if (process.state !== 'exited') killTree(host, process);
+    if (outcome === 0 && findFailedLookup(output.text)) return { outcome: 1, output: output.text };
     const hasTypo = findUnknownProgram(output.text) !== undefined;
     return { outcome: hasTypo ? NOT_FOUND : outcome, output: output.text };
   }
 }
 
-function killTree(host: Machine, root: Process): void {
+export function killTree(host: Machine, root: Process): void {
   const children = [...host.processes.values()].filter(({ parentPid }) => parentPid === root.pid);
   root.signal('SIGKILL');
   for (const child of children) killTree(host, child);

@@ -19,6 +19,7 @@ import { EarlierFailures } from './earlier-failures.ts';
 import {
   explainFailure,
   explainHiddenFailure,
+  findFailedLookup,
   findUnknownProgram,
   formatMinutes,
   NOT_FOUND,
@@ -123,6 +124,12 @@ export class TestRun {
     const followsOutput = line === this.#afterOutput;
     const evidence = { ...result, text, unset, followsOutput, hosts: describeHosts(session) };
     const { host, outcome, output } = result;
+    const failedLookup = findFailedLookup(output);
+    if (failedLookup !== undefined) {
+      this.#report.countCommand('failed');
+      this.#report.fail(new LabFileError(line, failedLookup, output));
+      return false;
+    }
     if (!isUnfinished && (outcome === 0 || (mayFail && typeof outcome === 'number'))) {
       const hidden = mayFail ? undefined : failures[0];
       if (hidden) this.#report.countHiddenFailure(line);

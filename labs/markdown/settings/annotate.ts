@@ -23,8 +23,12 @@ export function placeCommands(blocks: readonly CommandBlock[]): PlacedCommand[] 
 
 export function listValues(commands: readonly Command[]): FilledValue[] {
   const all = commands.flatMap(({ fills = [] }) => fills);
-  const values = new Map(all.map(({ placeholder, value }) => [placeholder, value]));
-  return [...values].map(([placeholder, value]) => ({ placeholder, value }));
+  const values = new Map(all.map((fill) => [fill.placeholder, fill]));
+  return [...values.values()].map(({ lookup, placeholder, value }) => ({
+    placeholder,
+    value,
+    ...(lookup && { lookup }),
+  }));
 }
 
 /**

@@ -5,6 +5,7 @@
  * placeholders, and apply.ts uses both to turn a code block into commands and manual steps.
  * Nothing here guesses, because an adapted file must mean the same in every later release.
  */
+import { parseScript } from '../../shell/bash/syntax.ts';
 import type { TopologySpec } from '../../topology/spec.ts';
 import { resolveHosts } from '../hosts.ts';
 import type { FilledValue } from '../markdown-lab.ts';
@@ -53,8 +54,9 @@ export function readSettings(
     if (items.length > max) mistakes.add(field!.line, `\`${key}\` has at most ${max} entries.`);
     return items.slice(0, max).flatMap((item) => mistakes.attempt(() => [read(item)]) ?? []);
   };
+  const lookupNames = new Set<string>();
   return {
-    values: readAll('values', readValue),
+    values: readAll('values', (item) => readValue(item, lookupNames, mistakes)),
     prompts: readAll('prompts', (item) => readText(item, 'A prompt is empty. Put it in quotes.')),
     commands: readAll('commands', (item) => readRule(item, topology, mistakes)),
   };
@@ -69,16 +71,55 @@ function readKnown(parent: Field, keys: string[], mistakes: Mistakes): Map<strin
   return fields;
 }
 
-function readValue(field: Field): RunbookSettings['values'][number] {
+function readValue(
+  field: Field,
+  lookupNames: Set<string>,
+  mistakes: Mistakes,
+): RunbookSettings['values'][number] {
+  const { line } = field;
   const placeholder = field.key.trim();
   if (placeholder === '') field.fail('Put this placeholder in quotes, as in `"{{ node }}": cp-1`.');
   if (field.isMissing) field.fail(`${field.name} has no value. For an empty one, write \`''\`.`);
-  const value = field.text();
-  refuseControls(field, placeholder + value);
-  if (Math.max(value.length, placeholder.length) > VALUE_LENGTH_MAX) {
+  const isLookup = field.isMap && field.fields().has('lookup');
+  if (field.isMap && !isLookup) {
+    field.fail(
+      `${field.name} needs text here, or \`lookup:\` and a command. If the text contains \`: \`, put it in quotes.`,
+    );
+  }
+  const text = isLookup ? readLookup(field, mistakes) : field.text();
+  refuseControls(field, placeholder + text);
+  if (Math.max(text.length, placeholder.length) > VALUE_LENGTH_MAX) {
     field.fail(`A placeholder or a value has at most ${VALUE_LENGTH_MAX} characters.`);
   }
-  return { line: field.line, placeholder, value };
+  if (!isLookup) return { line, placeholder, value: text };
+  const name = nameLookup(placeholder, lookupNames);
+  const lookup = { name, placeholder, command: text };
+  return { line, placeholder, value: `$(lab lookup ${name})`, lookup };
+}
+
+function readLookup(value: Field, mistakes: Mistakes): string {
+  const field = readKnown(value, ['lookup'], mistakes).get('lookup')!;
+  const command = straightenShell(field.text().trim());
+  if (command === '') field.fail('`lookup` needs a command that prints the value.');
+  if (parseScript(command).kind !== 'script') {
+    field.fail(
+      'This lookup isn’t a whole shell command. Close its quotes, and leave out placeholders.',
+    );
+  }
+  return command;
+}
+
+/** Returns a word that needs no quotes and isn't in `taken`, and adds it. */
+function nameLookup(placeholder: string, taken: Set<string>): string {
+  const stem =
+    placeholder
+      .toLowerCase()
+      .match(/[a-z\d]+/g)
+      ?.join('-') ?? 'value';
+  let name = stem;
+  for (let number = 2; taken.has(name); number++) name = `${stem}-${number}`;
+  taken.add(name);
+  return name;
 }
 
 function readRule(

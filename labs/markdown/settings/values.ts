@@ -25,7 +25,7 @@ const SECOND_SHELL =
 const FILLS_MAX = 200;
 
 /** Whether a value means the same in every context, and so never needs quotes. */
-function isPlain(value: string): boolean {
+export function isPlain(value: string): boolean {
   return /^[\w@%+=:,./-]+$/.test(value);
 }
 
@@ -49,19 +49,17 @@ export function fillCommand(command: Command, values: readonly FilledValue[]): C
       text += previous;
       continue;
     }
-    const { placeholder, value } = found.value;
+    const { lookup, placeholder, value } = found.value;
     const quoted =
-      quote(value, scanner.contexts) ??
-      fail(
-        `The value of \`${placeholder}\` can’t be quoted inside backticks, \`\${…}\` or ` +
-          'arithmetic. Use only letters, digits and `-_.:/` in it.',
-      );
+      (lookup ? quoteLookup : quote)(value, scanner.contexts) ??
+      fail(explainUnquotable(found.value));
     // The value mustn't become part of the name of a variable right before it.
     if (/^\$\w*$/.test(previous) && !scanner.isLiteral) {
       const closed = previous === '$' ? '\\$' : `\${${previous.slice(1)}}`;
       text = text.slice(0, -previous.length) + closed;
     }
-    fills.push({ placeholder, value, start: text.length, end: text.length + quoted.length });
+    const place = { start: text.length, end: text.length + quoted.length };
+    fills.push({ placeholder, value, ...(lookup && { lookup }), ...place });
     if (fills.length > FILLS_MAX) fail(`A command has at most ${FILLS_MAX} placeholders.`);
     text += quoted;
     previous = '';
@@ -75,9 +73,15 @@ export function fillCommand(command: Command, values: readonly FilledValue[]): C
   return fills.length === 0 ? command : { ...command, text, fills };
 }
 
-/** A value is quoted only once, so a second shell would evaluate it. */
+function explainUnquotable({ lookup, placeholder }: FilledValue): string {
+  return lookup
+    ? `\`${placeholder}\` can’t be looked up inside a here-document whose delimiter is quoted. Remove those quotes.`
+    : `The value of \`${placeholder}\` can’t be quoted inside backticks, \`\${…}\` or arithmetic. Use only letters, digits and \`-_.:/\` in it.`;
+}
+
+/** A value is quoted only once, so a second shell would evaluate it. A lookup's is always plain. */
 export function refuseSecondShell({ fills = [], line, text }: Command): void {
-  const special = fills.filter(({ value }) => !isPlain(value));
+  const special = fills.filter(({ lookup, value }) => !lookup && !isPlain(value));
   const around = special.reduceRight(
     (rest, { end, start }) => rest.slice(0, start) + rest.slice(end),
     text,
@@ -134,6 +138,14 @@ function quote(value: string, contexts: readonly Context[]): string | undefined 
     default:
       return `'${inSingleQuotes}'`;
   }
+}
+
+/** The quotes keep a failed lookup's argument, or `kubectl get pod NAME` would list every pod. */
+function quoteLookup(substitution: string, contexts: readonly Context[]): string | undefined {
+  const context = contexts.at(-1)!;
+  if (context === "<<'") return undefined;
+  if (context === "'" || context === "$'") return `'"${substitution}"${context}`;
+  return ['', '(', '`'].includes(context) ? `"${substitution}"` : substitution;
 }
 
 /** Follows a command's quoting. The shell's own parser can't, since `<node>` is a syntax error. */
