@@ -1,7 +1,9 @@
 // `npm run test:lab -- NAME` tests one lab and its page, or one incident. It needs no build.
-// `npm run test:lab -- FILE.md…` tests Markdown labs, like `quorate test`.
+// `npm run test:lab -- FILE.md|FOLDER…` tests Markdown labs, like `quorate test`.
 import { spawnSync } from 'node:child_process';
+import { statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { fromCaller } from '../../labs/host/node/caller-path.ts';
 import { isMarkdownPath } from '../../labs/host/node/read-markdown.ts';
 import { allIncidents } from '../../labs/incidents/index.ts';
 import { findFault } from '../../labs/lessons/kit/definition/check-lesson.ts';
@@ -19,7 +21,10 @@ const name = ['', 'team/', 'incident/team/', 'incident/']
   .map((prefix) => prefix + given)
   .find((id) => names.includes(id));
 
-if (process.argv.slice(2).some(isMarkdownPath)) {
+/** @param {string} path */
+const isFolder = (path) => statSync(fromCaller(path), { throwIfNoEntry: false })?.isDirectory();
+
+if (process.argv.slice(2).some((arg) => isMarkdownPath(arg) || (!name && isFolder(arg)))) {
   const args = ['labs/host/node/node.ts', '--test', ...process.argv.slice(2)];
   process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
 } else if (skippedFiles.length > 0) {

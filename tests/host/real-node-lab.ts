@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { vi, type onTestFinished } from 'vitest';
 import { freePort } from '../../scripts/test/runner/free-port.mjs';
+import { AS_TERMINAL } from './as-terminal.ts';
 import { ContainerProgram } from './webcontainer/container-program.ts';
 import { makeTestFolder } from './test-folder.ts';
 
@@ -110,7 +111,7 @@ export class ServedExercise extends RealNodeLab {
   }
 
   #spawn(script: string, ...args: string[]): ChildProcessWithoutNullStreams {
-    const command = [resolve(script), ...args, '--kubeconfig', 'lab.conf'];
+    const command = [...AS_TERMINAL, resolve(script), ...args, '--kubeconfig', 'lab.conf'];
     const env = { ...process.env, INIT_CWD: this.#cwd };
     return spawn(process.execPath, command, { cwd: this.#cwd, env });
   }

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { dist } from '../../scripts/build/built-site.mjs';
 import { bundleLab } from '../../scripts/build/plugins/lab-program.mjs';
+import { AS_TERMINAL } from '../host/as-terminal.ts';
 import { fence, frontmatter } from './lab-files.ts';
 
 const TIMEOUT_MS = 300_000;
@@ -49,7 +50,7 @@ test('a failure names the file and line, and the other files are still tested', 
   expect(stdout).toContain('\nbad.markdown:6: `helm` exited with code 127.');
   expect(stdout).toContain('\nbad.markdown:8: note: ');
   expect(stdout).toMatch(/0 of 2 commands passed.*\n.*quorate adapt bad.markdown\n/);
-  expect(stdout).toMatch(/adapt bad.markdown\n.*clusterGeneration.*\n\n0 passed, 2 f/);
+  expect(stdout).toMatch(/adapt bad.markdown\n\n0 passed, 2 f/);
   expect(status).toBe(1);
   expect(quorate('test').status).toBe(2);
 });
@@ -112,12 +113,16 @@ test('quorate new never overwrites a file', () => {
 });
 
 test('an incident can be played in a terminal', { timeout: TIMEOUT_MS }, async () => {
-  const child = spawn(process.execPath, [command, 'lab', 'checkout-down.md'], options);
+  const child = spawn(
+    process.execPath,
+    [...AS_TERMINAL, command, 'lab', 'checkout-down.md'],
+    options,
+  );
   onTestFinished(() => void child.kill());
   let screen = '';
   child.stdout.on('data', (data: Buffer) => (screen += data.toString()));
   const type = (keys: string, answer: RegExp, timeoutMs = TIMEOUT_MS): Promise<void> => {
-    child.stdin.write(keys);
+    child.stdin.write(keys.replaceAll('\n', '\r'));
     return vi.waitFor(() => expect(screen).toMatch(answer), timeoutMs);
   };
   await type('', /nothing answers on port 30090[^]*Step 1 of 1/);
@@ -129,6 +134,6 @@ test('an incident can be played in a terminal', { timeout: TIMEOUT_MS }, async (
   await type(`${fix}; watch date\n`, /Every 2\.0s/);
   await vi.waitFor(() => type('\u001dcheck\n', /no step left/, 1_000), TIMEOUT_MS);
   await type('\u0003', /\?1049l[^]*All steps are done[^]*The release changed/);
-  child.stdin.write('\u001dquit\n');
+  child.stdin.write('\u001dquit\r');
   expect(await once(child, 'exit')).toEqual([0, null]);
 });

@@ -1,42 +1,30 @@
 // `clusterGeneration` in the frontmatter. The sample passed on 0.2.0, which has generation 6.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import process from 'node:process';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { adaptRunbook } from '../../labs/adapt/index.ts';
 import { generations } from '../../labs/cluster/kernel/index.ts';
 import { compileLab } from '../../labs/host/markdown/index.ts';
 import { readDocument } from '../../labs/host/markdown/read-document.ts';
-import { testMarkdownFiles } from '../../labs/host/node/markdown-files.ts';
 import { decodeLabFileLink, encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, LabSource } from '../../labs/host/protocol/lab-file.ts';
 import { startingCluster } from '../../labs/host/records/index.ts';
 import { LATEST_GENERATION } from '../../labs/topology/generations.ts';
 import { fence, frontmatter, read } from './lab-files.ts';
+import { runTest } from './run-test.ts';
 
 const unpinned = readFileSync('tests/markdown/firewall-sample.md', 'utf8');
 const pinnedTo = (value: string | number): string =>
   unpinned.replace('cluster: etcd-3\n', `cluster: etcd-3\nclusterGeneration: ${value}\n`);
 
 describe('quorate test', () => {
-  async function reportOn(text: string): Promise<string> {
-    const folder = mkdtempSync(join(tmpdir(), 'quorate-pin-'));
-    const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-    try {
-      writeFileSync(join(folder, 'lab.md'), text);
-      await testMarkdownFiles([join(folder, 'lab.md')]);
-      return write.mock.calls.map(([chunk]) => chunk).join('');
-    } finally {
-      write.mockRestore();
-      rmSync(folder, { recursive: true });
-    }
-  }
+  const reportOn = async (text: string): Promise<string> =>
+    (await runTest({ 'lab.md': text })).stdout;
 
   test('fails the firewall lab from 0.2.0, and suggests a pin', async () => {
     const report = await reportOn(unpinned);
     expect(report).toContain('lab.md:14: `etcdctl put firewall on` exited with code 1.');
-    expect(report).toContain(`add \`clusterGeneration: ${LATEST_GENERATION - 1}\` (or lower)`);
+    expect(report).toContain('add `clusterGeneration: 6` to its frontmatter');
     expect(report).toContain('a real mistake in the file');
     expect(report).toMatch(/\n\n0 passed, 1 failed\n$/);
   });
@@ -52,7 +40,13 @@ describe('quorate test', () => {
       [frontmatter('cluster: etcd-1', 'clusterGeneration: 6'), fence('sh', 'false')],
       '1 failed',
     ],
-    ['has nothing to run', ['# Notes'], '1 failed'],
+    [
+      'fails on every generation',
+      [frontmatter('cluster: etcd-1'), fence('sh', 'false')],
+      '1 failed',
+    ],
+    ['has nothing to run', [frontmatter('cluster: etcd-1')], '1 failed'],
+    ['is a page of text', ['# Notes'], '1 skipped'],
     ['can’t be read', [frontmatter('cluster: none')], '1 failed'],
   ])('suggests no pin for a file that %s', async (_, parts, result) => {
     const report = await reportOn(parts.join('\n'));

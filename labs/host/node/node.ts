@@ -21,7 +21,7 @@ import { apiEndpointsOf } from '../../observers/api-endpoints.ts';
 import { fromCaller } from './caller-path.ts';
 import { chooseByShortName, chooseIncident, formatIncidentList } from './incidents.ts';
 import { copyLabFiles, exerciseOf } from './lab-files.ts';
-import { loadMarkdownLab, testMarkdownFiles } from './markdown-files.ts';
+import { loadMarkdownLab } from './markdown-files.ts';
 import { isMarkdownPath } from './read-markdown.ts';
 import { runInTerminal } from './terminal.ts';
 
@@ -54,6 +54,11 @@ const HELP = `
                        files are kept. Without --serve, it then exits. To run a program:
                          ${runCall} DIR/scheduler.ts --kubeconfig FILE
 
+Piped input is run one command at a time, with plain text as output. The lab then exits with the
+last command's status:
+
+    printf 'ssh cp-1\\ncrictl ps\\n' | ${call} stacked
+
 With --serve, the lab runs until you quit (Ctrl-], then quit) or stop the process. It then closes
 the ports and deletes the kubeconfig. No terminal is required: in a script, standard input is typed
 into the lab, which keeps running after the input ends.
@@ -62,13 +67,6 @@ into the lab, which keeps running after the input ends.
     until [ -s lab.conf ]; do sleep 1; done
     kubectl --kubeconfig lab.conf get nodes
     kill $!
-`;
-
-const TEST_USAGE = `Usage: ${testCall} FILE.md...
-
-Runs each file on a new simulated cluster: its setup, then its commands in order. It fails if a
-command fails, if a check passes before its step, or if it still fails after the step's commands
-and solution. Mark a block \`fails\` if it's meant to fail, or \`skip\` to leave it out.
 `;
 
 const options = {
@@ -146,7 +144,7 @@ function formatRunHint(lesson: Lesson, folder: string | undefined, kubeconfig: s
 
 async function open(
   lesson: Lesson,
-  typeAhead: string,
+  firstCommand: string,
   kubeconfig?: string,
   folder?: string,
 ): Promise<void> {
@@ -161,21 +159,13 @@ async function open(
   if (fault) return printError(fault);
   if (folder !== undefined && !copyFiles(lesson, folder)) return;
   const formatHint = (written: string): string => formatRunHint(lesson, folder, written);
-  runInTerminal(lesson, typeAhead, (ask, print) => new ApiHost(ask, print, file, formatHint));
-}
-
-/** `quorate test` and `npm run test:lab` start this program with `--test` first. */
-async function test(args: readonly string[]): Promise<void> {
-  const option = args.find((arg) => arg.startsWith('-'));
-  if (option === '--help' || option === '-h') process.stdout.write(TEST_USAGE);
-  else if (option !== undefined) printError(`Unknown option '${option}'.`, `\n${TEST_USAGE}`);
-  else if (args.length === 0) printError(TEST_USAGE.trimEnd());
-  else if (!(await testMarkdownFiles(args))) process.exitCode = 1;
+  runInTerminal(lesson, firstCommand, (ask, print) => new ApiHost(ask, print, file, formatHint));
 }
 
 const given = readArguments();
 if (process.argv[2] === '--test') {
-  await test(process.argv.slice(3));
+  const { runTestCommand } = await import('./test-command.ts');
+  process.exitCode = await runTestCommand(process.argv.slice(3), testCall, adaptCall);
 } else if (process.argv[2] === '--drill') {
   const { runDrillCommand } = await import('../../drill/command/index.ts');
   await runDrillCommand(process.argv.slice(3), drillCall);
@@ -188,7 +178,7 @@ if (process.argv[2] === '--test') {
   const { positionals, values } = given;
   const [id, ...rest] = positionals;
   const lesson = id === undefined ? undefined : findNamed(id);
-  const typeAhead = values.placeholders ? 'placeholders on\r' : '';
+  const firstCommand = values.placeholders ? 'placeholders on' : '';
   if (values.help) process.stdout.write(`${USAGE}${HELP}\n${list()}`);
   else if (id === 'list') process.stdout.write(list());
   else if (id === undefined) printError(USAGE, `\n${list()}`);
@@ -196,8 +186,8 @@ if (process.argv[2] === '--test') {
   else if (typeof lesson === 'string') printError(lesson);
   else if (rest.length > 0) printError(`Unexpected '${rest.join(' ')}'.`, `\n${USAGE}`);
   else if (values.placeholders && !takesPlaceholders(lesson.words)) printError(NO_PLACEHOLDERS);
-  else if (values.serve) await open(lesson, typeAhead, values.kubeconfig, values.files);
+  else if (values.serve) await open(lesson, firstCommand, values.kubeconfig, values.files);
   else if (values.kubeconfig !== undefined) printError('--kubeconfig requires --serve.');
   else if (values.files !== undefined) copyFiles(lesson, values.files);
-  else runInTerminal(lesson, typeAhead);
+  else runInTerminal(lesson, firstCommand);
 }

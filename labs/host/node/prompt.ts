@@ -2,6 +2,9 @@ import { findJumpProblem } from '../protocol/calendar.ts';
 import type { LabRequest, WhyQuery } from '../protocol/protocol.ts';
 import { parseWhyQuery } from '../reporter/why-query.ts';
 
+/** Ctrl-], as in telnet, opens the control prompt. No program in a lab uses it. */
+export const ESCAPE = '\u001d';
+
 /** A parsed line from the control prompt. The kind `words` carries a message to print. */
 export type PromptCommand =
   | { readonly kind: 'requests'; readonly requests: readonly LabRequest[] }

@@ -9,7 +9,7 @@ const LINE_LENGTH_MAX = 500;
 
 const readErrors: Readonly<Record<string, string>> = {
   ENOENT: 'There is no such file.',
-  EISDIR: 'This is a folder. Name the files in it, as in FOLDER/*.md.',
+  EISDIR: 'This is a folder. Name one Markdown file.',
   EACCES: 'You don’t have permission to read this file.',
 };
 
@@ -32,15 +32,35 @@ export function readLabBytes(path: string): Uint8Array {
   }
 }
 
-export function formatError(path: string, error: unknown): string {
+export interface Finding {
+  readonly severity: 'error' | 'warning' | 'note';
+  /** Absent if the file can't be read at all. */
+  readonly line?: number;
+  readonly message: string;
+  /** The last lines that a failed command printed. */
+  readonly output?: readonly string[];
+}
+
+export function describeError(error: unknown): Finding {
   if (!(error instanceof LabFileError)) {
     const { code = '', message } = error as NodeJS.ErrnoException;
-    return `${path}: ${readErrors[code] ?? message}`;
+    return { severity: 'error', message: readErrors[code] ?? message };
   }
-  const lines = normalizeText(stripVTControlCharacters(error.output)).split('\n');
-  const output = lines.filter((line) => line.trim() !== '').slice(-OUTPUT_LINES_MAX);
-  return [
-    `${path}:${error.line}: ${normalizeText(error.message)}`,
-    ...output.map((line) => `    ${line.slice(0, LINE_LENGTH_MAX)}`),
-  ].join('\n');
+  const output = normalizeText(stripVTControlCharacters(error.output))
+    .split('\n')
+    .filter((line) => line.trim() !== '')
+    .slice(-OUTPUT_LINES_MAX)
+    .map((line) => line.slice(0, LINE_LENGTH_MAX));
+  return { severity: 'error', line: error.line, message: normalizeText(error.message), output };
+}
+
+export function formatFinding(path: string, finding: Finding): string {
+  const { line, message, output = [], severity } = finding;
+  const place = line === undefined ? path : `${path}:${line}`;
+  const label = severity === 'error' ? '' : `${severity}: `;
+  return [`${place}: ${label}${message}`, ...output.map((text) => `    ${text}`)].join('\n');
+}
+
+export function formatError(path: string, error: unknown): string {
+  return formatFinding(path, describeError(error));
 }

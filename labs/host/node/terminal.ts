@@ -1,3 +1,4 @@
+import { constants } from 'node:os';
 import process from 'node:process';
 import type { LessonText } from '../../lessons/kit/definition/steps.ts';
 import type { EditedRule } from '../../rules/index.ts';
@@ -16,15 +17,17 @@ import {
   formatSolution,
   formatStep,
 } from './lesson-text.ts';
-import { readPromptCommand, type PromptCommand } from './prompt.ts';
+import { PipedInput } from './piped-input.ts';
+import { PlainText } from './plain-text.ts';
+import { ESCAPE, readPromptCommand, type PromptCommand } from './prompt.ts';
 import { formatRuleChanges } from './rule-notices.ts';
 
-/** Ctrl-], as in telnet. No program in a lab uses it. */
-const ESCAPE = '\u001d';
 const PROMPT = 'lab> ';
 
-/** How long the lab keeps running after piped input ends. */
-const LINGER_MS = 20_000;
+/** So large that piped commands' output is neither wrapped nor paged. */
+const PIPED_SIZE = { columns: 1_000, rows: 10_000 };
+/** Once all of the input has arrived, nobody is waiting to type, so time needn't be real. */
+const PIPED_SPEED = 60;
 /** How often to check that the parent process is still alive. */
 const PARENT_MS = 500;
 
@@ -37,17 +40,20 @@ export type MakeApiHost = (
  * Runs a lab in this process's terminal until `quit` or end of input. Ctrl-] opens the control
  * prompt.
  *
- * If stdin isn't a TTY, its text is typed into the lab, which then runs for another 20 s. With
- * `--serve`, it runs until the process is signalled.
+ * If stdin isn't a TTY, the output is plain text, and the lab exits with the status of the input's
+ * last command. With `--serve`, it runs until the process is signalled.
  */
-export function runInTerminal(lab: Lab, typeAhead: string, makeApiHost?: MakeApiHost): void {
-  new NodeTerminal(lab, makeApiHost).run(typeAhead);
+export function runInTerminal(lab: Lab, firstCommand: string, makeApiHost?: MakeApiHost): void {
+  new NodeTerminal(lab, makeApiHost).run(firstCommand);
 }
 
 class NodeTerminal {
   readonly #words: LessonText;
   readonly #server: LabServer;
   readonly #api: ApiHost | undefined;
+  /** Both are undefined in a real terminal. */
+  readonly #piped: PipedInput | undefined;
+  readonly #plain: PlainText | undefined;
   #announced = '';
   /** The terminal's last line, usually a prompt. It's redrawn after each message. */
   #lastLine = '';
@@ -69,6 +75,16 @@ class NodeTerminal {
   constructor(lab: Lab, makeApiHost: MakeApiHost | undefined) {
     this.#words = lab.words;
     this.#isIncident = lab.incident !== undefined;
+    if (!process.stdin.isTTY) {
+      const plain = new PlainText((line) => process.stdout.write(line));
+      this.#plain = plain;
+      this.#piped = new PipedInput({
+        name: lab.words.firstTerminal,
+        type: (keys) => this.#isShutDown || this.#type(keys),
+        pendingLine: () => plain.pending,
+        finish: (status, problem) => this.#finishInput(status, problem),
+      });
+    }
     this.#api = makeApiHost?.(
       // Closing the ports cancels their open requests. Drop those messages once the lab is down.
       (request) => void (this.#isShutDown || this.#server.receive(request)),
@@ -81,25 +97,25 @@ class NodeTerminal {
     );
   }
 
-  run(typeAhead: string): void {
+  run(firstCommand: string): void {
     const { stdin, stdout } = process;
-    stdout.write(formatOpening(this.#words).replaceAll('\n', '\r\n'));
+    this.#write(formatOpening(this.#words).replaceAll('\n', '\r\n'));
     this.#server.receive({ type: 'open', lesson: this.#words.id });
     this.#server.receive({ type: 'watch', isWatching: false });
     if (this.#api) this.#server.receive({ type: 'watch-entrances' });
     this.#resize();
-    this.#type(typeAhead);
+    if (firstCommand !== '') this.#handleInput(`${firstCommand}${this.#piped ? '\n' : '\r'}`);
     stdout.on('resize', () => this.#resize());
     // A closed pipe, as with `| head`, ends the lab.
     stdout.on('error', () => this.#shutDown(0));
     if (stdin.isTTY) stdin.setRawMode(true);
     stdin.setEncoding('utf8');
-    stdin.on('data', (data: string) => this.#type(data));
-    stdin.on('end', () => {
-      if (!this.#isShutDown && !this.#api) setTimeout(() => this.#shutDown(0), LINGER_MS);
-    });
+    stdin.on('data', (data: string) => this.#handleInput(data));
+    stdin.on('end', () => this.#handleInputEnd());
     for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'] as const) {
-      process.on(signal, () => this.#shutDown(0));
+      // A script that is cut short mustn't look like a success.
+      const status = this.#piped && !this.#api ? 128 + constants.signals[signal] : 0;
+      process.on(signal, () => this.#shutDown(status));
     }
     if (process.env['npm_lifecycle_event'] !== undefined) this.#endWithNpm();
   }
@@ -113,8 +129,34 @@ class NodeTerminal {
     }, PARENT_MS);
   }
 
-  #type(data: string): void {
-    const keys = process.stdin.isTTY ? data : data.replaceAll('\n', '\r');
+  #handleInput(data: string): void {
+    if (this.#piped) this.#piped.add(data);
+    else this.#type(data);
+  }
+
+  #handleInputEnd(): void {
+    if (this.#isShutDown) return;
+    if (!this.#piped) {
+      if (!this.#api) this.#shutDown(0);
+      return;
+    }
+    if (!this.#api) {
+      this.#server.receive({ type: 'speed', speed: PIPED_SPEED });
+      this.#server.receive({ type: 'fast-forward', isOn: true });
+    }
+    this.#piped.end();
+  }
+
+  #finishInput(status: number, problem: string | undefined): void {
+    if (problem !== undefined) process.stderr.write(`${problem}\n`);
+    if (!this.#api) this.#shutDown(status);
+  }
+
+  #write(text: string): void {
+    (this.#plain ?? process.stdout).write(text);
+  }
+
+  #type(keys: string): void {
     const { firstTerminal: terminal } = this.#words;
     for (const [at, part] of keys.split(ESCAPE).entries()) {
       if (at > 0) this.#openPrompt();
@@ -125,14 +167,14 @@ class NodeTerminal {
 
   #openPrompt(): void {
     this.#promptLine = '';
-    process.stdout.write(`\r\n${PROMPT}`);
+    this.#write(`\r\n${PROMPT}`);
   }
 
   /** Handles keys at the control prompt. Anything after Enter goes to the lab. */
   #typeAtPrompt(keys: string): void {
     for (const [at, key] of [...keys].entries()) {
       if (key === '\r') {
-        process.stdout.write(process.stdin.isTTY ? '\r\n' : `${this.#promptLine}\r\n`);
+        this.#write(process.stdin.isTTY ? '\r\n' : `${this.#promptLine}\r\n`);
         const command = readPromptCommand(
           this.#promptLine!,
           this.#machines,
@@ -147,32 +189,33 @@ class NodeTerminal {
       if (key === '\u0003') this.#promptLine = '';
       else if (key === '\u007f') this.#promptLine = this.#promptLine!.slice(0, -1);
       else if (key >= ' ') this.#promptLine += key;
-      if (process.stdin.isTTY) process.stdout.write(`\r\u001b[K${PROMPT}${this.#promptLine}`);
+      if (process.stdin.isTTY) this.#write(`\r\u001b[K${PROMPT}${this.#promptLine}`);
     }
   }
 
   #execute(command: PromptCommand): void {
     if (command.kind === 'leave') {
-      this.#shutDown(0);
+      this.#shutDown(this.#piped?.status ?? 0);
       return;
     }
     if (command.kind === 'disconnect') {
       this.#disconnect();
       return;
     }
-    if (command.kind === 'words') process.stdout.write(command.text.replaceAll('\n', '\r\n'));
-    else if (command.kind === 'check') process.stdout.write(`  ${this.#formatCheck()}\r\n`);
+    if (command.kind === 'words') this.#write(command.text.replaceAll('\n', '\r\n'));
+    else if (command.kind === 'check') this.#write(`  ${this.#formatCheck()}\r\n`);
     else if (command.kind === 'hint') this.#printHint();
     else if (command.kind === 'why') this.#askWhy(command.query);
     else for (const request of command.requests) this.#send(request);
     // An answer that came at once has already redrawn the line.
-    process.stdout.write(`${command.kind === 'why' ? '\r\u001b[K' : ''}${this.#lastLine}`);
+    this.#write(`${command.kind === 'why' ? '\r\u001b[K' : ''}${this.#lastLine}`);
   }
 
   #send(request: LabRequest): void {
     if (request.type === 'solve') {
-      process.stdout.write(formatSolution(this.#words, request.step).replaceAll('\n', '\r\n'));
+      this.#write(formatSolution(this.#words, request.step).replaceAll('\n', '\r\n'));
     }
+    this.#piped?.waitForEndOf(request);
     this.#server.receive(request);
   }
 
@@ -191,7 +234,7 @@ class NodeTerminal {
     if (isShown && notice !== this.#freezeNotice) {
       const advice = `${formatWayOut(freeze)}\r\n  Or press Ctrl-] and enter \`disconnect\`.`;
       // It can't wait for a full-screen program to exit, because that program is frozen too.
-      process.stdout.write(`\r\n  ${notice}\r\n  ${advice}\r\n${this.#lastLine}`);
+      this.#write(`\r\n  ${notice}\r\n  ${advice}\r\n${this.#lastLine}`);
     }
     this.#freezeNotice = notice;
   }
@@ -199,12 +242,12 @@ class NodeTerminal {
   #askWhy(query: WhyQuery): void {
     const refusal = findWhyRefusal(this.#words.steps.find(({ id }) => id === this.#step?.id));
     if (refusal) this.#printAbovePrompt(refusal);
-    else this.#server.receive({ type: 'why', query });
+    else this.#send({ type: 'why', query });
   }
 
   #printHint(): void {
     const step = this.#words.steps.find(({ id }) => id === this.#step?.id);
-    process.stdout.write(formatHint(step, this.#hintsShown++).replaceAll('\n', '\r\n'));
+    this.#write(formatHint(step, this.#hintsShown++).replaceAll('\n', '\r\n'));
   }
 
   #formatCheck(): string {
@@ -213,7 +256,7 @@ class NodeTerminal {
   }
 
   #resize(): void {
-    const { columns = 80, rows = 24 } = process.stdout;
+    const { columns = 80, rows = 24 } = this.#piped ? PIPED_SIZE : process.stdout;
     const { firstTerminal: terminal } = this.#words;
     this.#server.receive({ type: 'resize', terminal, columns, rows });
   }
@@ -225,11 +268,13 @@ class NodeTerminal {
     this.#api?.close();
     if (process.stdin.isTTY) process.stdin.setRawMode(false);
     process.stdin.destroy();
-    process.stdout.write('\r\n');
+    // Plain text ends without the last prompt.
+    if (!this.#plain) this.#write('\r\n');
     process.exitCode = code;
   }
 
   #show(reply: LabReply): void {
+    this.#piped?.handleReply(reply);
     if (reply.type === 'opened') this.#machines = reply.terminals;
     if (reply.type === 'clock') {
       this.#skippedUs = reply.clock.skippedUs ?? 0;
@@ -250,7 +295,7 @@ class NodeTerminal {
     } else if (reply.type === 'command' && reply.why) {
       const { why } = reply;
       // The lab is in the middle of a report.
-      setTimeout(() => this.#isShutDown || this.#askWhy(why));
+      queueMicrotask(() => this.#isShutDown || this.#askWhy(why));
     } else if (reply.type === 'why') {
       this.#printAbovePrompt(formatAnswer(reply.answer));
     } else if (reply.type === 'http') {
@@ -264,7 +309,7 @@ class NodeTerminal {
   }
 
   #printOutput(text: string): void {
-    process.stdout.write(text);
+    this.#write(text);
     const held = this.#heldMessages;
     // Programs such as vi and watch draw on the alternate screen, which is lost when they exit.
     this.#heldMessages = isFullScreenAfter(text, held !== undefined) ? (held ?? '') : undefined;
@@ -302,6 +347,6 @@ class NodeTerminal {
       this.#heldMessages += text;
       return;
     }
-    process.stdout.write(`\r\u001b[K${text.replaceAll('\n', '\r\n')}${this.#lastLine}`);
+    this.#write(`\r\u001b[K${text.replaceAll('\n', '\r\n')}${this.#lastLine}`);
   }
 }

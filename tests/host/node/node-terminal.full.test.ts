@@ -3,17 +3,18 @@ import { describe, expect, it, vi } from 'vitest';
 import { chooseByShortName } from '../../../labs/host/node/incidents.ts';
 import { readPromptCommand } from '../../../labs/host/node/prompt.ts';
 import { pathOfRule } from '../../../labs/rules/index.ts';
+import { AS_TERMINAL } from '../as-terminal.ts';
 
 const TIMEOUT_MS = 50_000;
 
-/** A lab in a child process, with piped stdin. */
+/** A lab in a child process, which takes its input for a terminal's. */
 class TerminalLab {
   readonly #process: ChildProcessWithoutNullStreams;
   readonly code: Promise<number | null>;
   #text = '';
 
   constructor(...args: string[]) {
-    this.#process = spawn(process.execPath, ['labs/host/node/node.ts', ...args]);
+    this.#process = spawn(process.execPath, [...AS_TERMINAL, 'labs/host/node/node.ts', ...args]);
     this.#process.stdout.on('data', (data: Buffer) => (this.#text += data.toString()));
     this.code = new Promise((resolve) => this.#process.on('exit', resolve));
   }
@@ -21,7 +22,7 @@ class TerminalLab {
   /** Types `text` and waits for output that matches `answer`. */
   async type(text: string, answer: RegExp): Promise<void> {
     this.#text = '';
-    this.#process.stdin.write(text);
+    this.#process.stdin.write(text.replaceAll('\n', '\r'));
     await vi.waitFor(() => expect(this.#text).toMatch(answer), TIMEOUT_MS);
   }
 }
