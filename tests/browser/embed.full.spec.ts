@@ -55,6 +55,10 @@ for (const kind of ['isolated', 'plain']) {
     await expect(frame.locator('.q-view-stage')).toBeVisible();
     await expect.poll(() => frame.locator('.xterm-rows > div').count()).toBeGreaterThanOrEqual(10);
     await expect(frame.getByRole('banner')).toHaveCount(0);
+    await expect(frame.getByRole('heading', { name: words.title })).toBeInViewport();
+    await expect(
+      frame.getByText(`Step 1 of ${allSteps.length}: ${words.steps[0]!.title}`),
+    ).toBeInViewport();
     await expect(frame.getByRole('heading', { level: 1 })).toBeHidden();
     const lastMessage = (): Promise<unknown> =>
       page.evaluate(() => (globalThis as unknown as { received: unknown[] }).received.at(-1));

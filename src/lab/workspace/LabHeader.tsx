@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import type { LabSession } from '../session/lab-session.ts';
+import { embedding } from '../../ui/embedding.ts';
 import { closeSheet } from '../../ui/sheet.ts';
 import CardDock from './CardDock.tsx';
 import PartTabs from './PartTabs.tsx';
@@ -28,9 +29,12 @@ interface Props {
 export default function LabHeader(props: Props) {
   const { session, hasTicket, isNamedInToolbar, more, pageCard, children } = props;
   const hasCard = Boolean(pageCard || children);
+  // An incident's card has its title.
+  const isEmbedTitled = hasCard && !hasTicket && embedding() === 'lab';
   return (
     <header
       class={isNamedInToolbar || (hasCard && isTextBeside.value) ? 'q-head is-empty' : 'q-head'}
+      data-has-title={isEmbedTitled || undefined}
       data-has-more={Boolean(more) || undefined}
       data-has-page-card={Boolean(pageCard) || undefined}
     >
@@ -42,11 +46,29 @@ export default function LabHeader(props: Props) {
       >
         Text
       </button>
-      <h2 class={hasCard || isNamedInToolbar ? 'q-hidden' : undefined}>{session.words.title}</h2>
+      {isEmbedTitled ? (
+        <EmbedTitle session={session} hasStep={Boolean(pageCard)} />
+      ) : (
+        <h2 class={hasCard || isNamedInToolbar ? 'q-hidden' : undefined}>{session.words.title}</h2>
+      )}
       <PartTabs session={session} hasTicket={hasTicket} />
       {children && <CardDock>{children}</CardDock>}
       {pageCard && !isTextBeside.value && <div class="q-page-card">{pageCard}</div>}
       {more}
     </header>
+  );
+}
+
+/** A lab-only embed has no text to say which lab it is. A stepper's card names only its task. */
+function EmbedTitle({ session, hasStep }: { session: LabSession; hasStep: boolean }) {
+  const { steps, title } = session.words;
+  const at = hasStep ? steps.findIndex(({ id }) => id === session.shownStep.value) : -1;
+  return (
+    <div class="q-embed-title">
+      <h2>{title}</h2>
+      {at !== -1 && (
+        <p>{`Step ${at + 1} of ${steps.length}: ${steps[at]!.title.replaceAll('`', '')}`}</p>
+      )}
+    </div>
   );
 }
