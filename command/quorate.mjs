@@ -22,7 +22,7 @@ const usage = `Usage: quorate [serve]          Serve the course
                                 The same, for an outage that readers diagnose
        quorate adapt FILE.md NEW.md
                                 Copy a runbook, with the settings that make it run as a lab
-       quorate test FILE.md...  Test Markdown labs on a simulated cluster
+       quorate test PATH...     Test Markdown labs, or folders of them, on a simulated cluster
        quorate link FILE.md     Print a link that carries a Markdown lab
        quorate lab FILE.md      Open a Markdown lab in this terminal
        quorate lab NAME         Open one of the course's labs in this terminal
@@ -44,6 +44,10 @@ Options for export:
 Options for serve and export:
   --settings FILE   JSON file with your site name, logo, colours and links
   --labs DIR        Add each Markdown file in DIR to the site, at /labs/NAME/
+
+Options for test:
+  --strict          Also fail a file that wasn't shown to work
+  --output FORMAT   text (the default), junit or json
 
 Options for link:
   --site URL        Where the course is hosted, with any base path (default: ${localSite})

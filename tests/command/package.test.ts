@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
+import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
@@ -28,11 +29,27 @@ test('the package contains only the command, the packed site and its documents',
     'LICENSE',
     'NOTICE',
     'README.md',
+    'docs/quorum-loss.svg',
     'package.json',
   ]);
   expect(paths).toContain('command/quorate.mjs');
   expect(paths).toContain('command/templates/lab.md');
   expect(paths).toContain('docs/markdown-labs.md');
+});
+
+// tests/tidy/manual.test.ts checks the anchors. Name a file that only a clone has as code instead.
+test('every link in the packaged documents leads to a file in the package', () => {
+  const documents = paths.filter((path) => /^(?:docs\/)?[^/]+\.md$/.test(path));
+  const links = documents.flatMap((path) => {
+    const code = /^(`{3,}).*?^\1|`[^`\n]*`/gms;
+    const prose = readFileSync(root + path, 'utf8').replaceAll(code, '');
+    return [...prose.matchAll(/\]\((?!https?:)([^)\s#]+)/g)].map(([, link]) => ({
+      path,
+      target: posix.join(posix.dirname(path), link!),
+    }));
+  });
+  expect(links).toContainEqual({ path: 'docs/cli.md', target: 'CHANGELOG.md' });
+  expect(links.filter(({ target }) => !paths.includes(target))).toEqual([]);
 });
 
 test('the package has no runtime dependencies', () => {
