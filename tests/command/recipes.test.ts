@@ -46,8 +46,10 @@ test('docs/cli.md lists the same options as --help', () => {
   const help = spawnSync(process.execPath, ['command/quorate.mjs', '--help'], { encoding: 'utf8' });
   expect(findAll(read('docs/cli.md'), /^\| `(--[\w-]+)/gm)).toEqual(
     [
-      ...findAll(help.stdout, /^ {2}(--\w+)/gm),
-      ...findAll(formatUsage('drill'), /^ {2}(?:-o, )?(--[\w-]+)/gm),
+      ...new Set([
+        ...findAll(help.stdout, /^ {2}(--\w+)/gm),
+        ...findAll(formatUsage('drill'), /^ {2}(?:-o, )?(--[\w-]+)/gm),
+      ]),
     ].toSorted(),
   );
 });
