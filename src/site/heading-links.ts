@@ -1,4 +1,4 @@
-/* Starlight puts the same 600 bytes of SVG beside every heading. heading-links.css draws it instead. */
+/* Starlight repeats an SVG icon beside every heading. heading-links.css draws it instead. */
 
 const ICON = /(class="sl-anchor-icon">)<svg\b.*?<\/svg>/gs;
 

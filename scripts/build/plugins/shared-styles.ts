@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { listFiles } from '../../../command/site.mjs';
 
-/** A stylesheet up to this size joins its neighbors, so that it doesn't split a run in two files. */
+/** A stylesheet up to this size joins its neighbors, so it doesn't split a run into two files. */
 const JOINED_MAX_BYTES = 16_000;
 /** A shorter run isn't worth a request. */
 const LINKED_MIN_CHARS = 4_000;

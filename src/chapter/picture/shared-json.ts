@@ -1,6 +1,6 @@
 /*
- * JSON that holds each repeated object or array once. Most of a cluster is the same from one step to
- * the next, so this makes a lab's scenes a fraction of their size.
+ * JSON that holds each repeated object or array once. Most of a cluster is the same from one step
+ * to the next, so this halves the size of a lab's scenes.
  */
 
 /** A shorter value would save little, and compresses better than a reference to it. */
