@@ -97,22 +97,15 @@ export function readLabFile(
   const id = `markdown/${sha256Hex(new TextEncoder().encode(version + text)).slice(0, 16)}`;
   const isPinned = frontmatter.pin !== undefined;
   const hasLabSettings = isPinned || frontmatter.keys.some((key) => LAB_KEYS.includes(key));
-  const cluster = {
-    topology,
-    version,
-    generation: topology.generation,
-    isPinned,
-    hasLabSettings,
-    files,
-    setup,
-  };
+  const cluster = { topology, version, generation: topology.generation, isPinned, files, setup };
   const skippedLines = sections.flatMap((section) => section.skippedLines);
   const inlineCommands = findInlineCommands(lines.slice(0, outline.debriefLine), elements);
   const isAdapted = settings !== undefined;
   const lookups = settings?.values.flatMap(({ lookup }) => lookup ?? []) ?? [];
   const notes = { values, lookups, manualSteps, skippedLines, inlineCommands, warnings };
   const naming = { id, title, isTitleInFrontmatter: frontmatter.title !== undefined };
-  return { ...naming, isIncident, isAdapted, ...cluster, visibleText, ...notes, ...outline };
+  const kind = { isIncident, isAdapted, hasLabSettings };
+  return { ...naming, ...kind, ...cluster, visibleText, ...notes, ...outline };
 }
 
 interface Parsed {

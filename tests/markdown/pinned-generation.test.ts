@@ -1,6 +1,5 @@
 // `clusterGeneration` in the frontmatter. The sample passed on 0.2.0, which has generation 6.
 import { readFileSync } from 'node:fs';
-import process from 'node:process';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { adaptRunbook } from '../../labs/adapt/index.ts';
 import { generations } from '../../labs/cluster/kernel/index.ts';

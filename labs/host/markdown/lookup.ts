@@ -26,11 +26,12 @@ export function lookupCommand(cluster: Cluster, lookups: readonly Lookup[]): Pro
     const workstation = cluster.machine('workstation');
     const script = `value=$(${lookup.command}\n) || exit\nprintf '\\037%s' "$value"`;
     const { output, process: shell } = cluster.startHidden(workstation, script);
+    const isRunning = (): boolean => shell !== undefined && shell.state !== 'exited';
     // This also ends a lookup whose caller was interrupted.
     cluster.kernel.after(TIMEOUT_SECONDS * SECOND, () => {
-      if (shell && shell.state !== 'exited') killTree(workstation, shell);
+      if (isRunning()) killTree(workstation, shell!);
     });
-    while (shell && shell.state !== 'exited') yield* sleep(POLL_US);
+    while (isRunning()) yield* sleep(POLL_US);
 
     const [errors = '', printed] = output.text.split(BEFORE_VALUE);
     const value = printed?.trim();
