@@ -1,5 +1,6 @@
 /* The two commands that a newcomer waits for, and the size of the site. */
 import { single, type Workload } from './figure.ts';
+import { packageWorkload } from './package-workloads.ts';
 
 const commands = () => import('./measures/commands.ts');
 const once = { compare: 'always', isMeasuredOnce: true } as const;
@@ -20,4 +21,5 @@ export const commandWorkloads: Workload[] = [
     { id: 'command-test', name: '`npm test`, without caches', unit: 's', ...once },
     async (checkout) => (await commands()).quickTestSeconds(checkout),
   ),
+  packageWorkload,
 ];

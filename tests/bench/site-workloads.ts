@@ -1,5 +1,6 @@
 /* The workloads that need the built site, with their limits. */
 import { firstAnswer, firstAnswerLimitsKb, totalKb } from '../../scripts/check/sizes.ts';
+import { controlWorkloads } from './control-workloads.ts';
 import { demoWorkloads } from './demo-workloads.ts';
 import { single, type Workload } from './figure.ts';
 import { pageWorkloads } from './page-workloads.ts';
@@ -95,6 +96,8 @@ export const siteWorkloads: Workload[] = [
   designer,
   ...demoWorkloads,
   ...pageWorkloads,
+
+  ...controlWorkloads,
   ...blocks,
 ].map((workload) => ({
   ...workload,
