@@ -39,12 +39,9 @@ export function openSite(settings, place, folder = `${packed}site/`, labs = unde
     if (isCompressedCopy(path)) continue;
     // Search engines take whole addresses only: without an origin there is nothing to tell them.
     if (place.site === undefined && /^sitemap.*\.xml$/.test(path)) continue;
-    files.set(path, () => {
-      const bytes = read();
-      const fill = fillers.get(extname(path));
-      const own = fill ? Buffer.from(fill(bytes.toString(), settings, place)) : bytes;
-      return placeFile(own, place);
-    });
+    // The content policy, the offline list and the compressed copies all read a file again.
+    let placed;
+    files.set(path, () => (placed ??= placeFile(fillFile(path, read(), settings, place), place)));
   }
   files.set('nginx.conf', () => Buffer.from(describeToNginx(files, place, settings)));
   // Without this file, Jekyll drops _astro/ when GitHub Pages publishes from a branch.
@@ -53,6 +50,16 @@ export function openSite(settings, place, folder = `${packed}site/`, labs = unde
   files.set('offline.json', () => Buffer.from(listForOffline(files)));
   addCompressedCopies(files, stored);
   return files;
+}
+
+/**
+ * @param {string} path @param {Buffer} bytes
+ * @param {import('./settings.mjs').Settings} settings
+ * @param {import('./own-parts.mjs').Place} place
+ */
+function fillFile(path, bytes, settings, place) {
+  const fill = fillers.get(extname(path));
+  return fill ? Buffer.from(fill(bytes.toString(), settings, place)) : bytes;
 }
 
 /**
@@ -84,6 +91,8 @@ const whereabouts = new RegExp(
  * @param {import('./own-parts.mjs').Place} place
  */
 export function placeFile(bytes, { base, site }) {
+  const marks = [packedBase, packedSite, 'rel="sitemap"'];
+  if (!marks.some((mark) => bytes.includes(mark))) return bytes;
   // In this encoding every byte is a character: whatever else a file holds, it stays.
   let text = bytes.toString('latin1');
   if (site === undefined) text = text.replace(whereabouts, '');
