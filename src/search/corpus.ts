@@ -35,6 +35,7 @@ const DOCUMENT_BM25 = { k: 4, b: 0.5, d: 0 };
 const SECTION_BM25 = { k: 1.2, b: 0.6, d: 0.3 };
 
 export class Corpus {
+  readonly sources: readonly SearchDocument[];
   readonly documents: readonly IndexedDocument[];
   readonly spelling: Spelling;
   readonly #byDocument = createIndex(DOCUMENT_BM25);
@@ -44,6 +45,7 @@ export class Corpus {
   readonly #termCounts = new Map<string, number>();
 
   constructor(sources: readonly SearchDocument[]) {
+    this.sources = sources;
     this.documents = sources.map((source, id) => this.#addDocument(source, id));
     this.#read([...stopWords, ...synonyms.flat()].join(' '));
     this.spelling = new Spelling(this.#wordCounts);

@@ -21,6 +21,8 @@ export class SearchDialog {
   #isWaiting = false;
   /** Enter was pressed before the results arrived. */
   #opensFirst = false;
+  /** The first query waits for the index. */
+  #hasSearched = false;
   #selected = 0;
   /** Resolves to a function that closes the notice about a failed download. */
   #notice: Promise<() => void> | undefined;
@@ -53,6 +55,7 @@ export class SearchDialog {
   #ask(): void {
     if (this.#isWaiting) return;
     this.#isWaiting = true;
+    if (!this.#hasSearched && this.#input.value !== '') this.#show('Searching…', []);
     this.#worker ??= this.#startWorker();
     const request: SearchRequest = { indexUrl, query: this.#input.value };
     this.#worker.postMessage(request);
@@ -75,6 +78,7 @@ export class SearchDialog {
 
   #handleAnswer(query: string, { outcome, results }: Answer): void {
     this.#isWaiting = false;
+    this.#hasSearched ||= query !== '';
     const statuses = {
       found: plural(results.length, 'result'),
       'no-match': 'No pages match. Try other words, or start with one of these.',
@@ -92,7 +96,7 @@ export class SearchDialog {
   #handleFailure(url: string): void {
     this.#worker?.terminate();
     this.#worker = undefined;
-    this.#isWaiting = this.#opensFirst = false;
+    this.#isWaiting = this.#opensFirst = this.#hasSearched = false;
     if (import.meta.env.DEV) return this.#show('Search needs a build.', []);
     this.#show('', []);
     const retry = (): void => {

@@ -1,7 +1,7 @@
 /* Downloads and indexes the site's text, which would block a page, then answers its queries. */
 import { Corpus } from './corpus.ts';
 import type { SearchDocument } from './documents.ts';
-import { search, type Answer } from './search.ts';
+import { search, suggest, type Answer } from './search.ts';
 
 export interface SearchRequest {
   readonly indexUrl: string;
@@ -14,15 +14,24 @@ export interface SearchReply {
   readonly answer: Answer | undefined;
 }
 
-let loading: Promise<Corpus> | undefined;
+let loading: Promise<SearchDocument[]> | undefined;
+let corpus: Corpus | undefined;
 
-async function load(url: string): Promise<Corpus> {
+async function load(url: string): Promise<SearchDocument[]> {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url}: ${response.status}`);
-  return new Corpus((await response.json()) as SearchDocument[]);
+  return (await response.json()) as SearchDocument[];
 }
 
 addEventListener('message', async ({ data: { indexUrl, query } }: MessageEvent<SearchRequest>) => {
-  const corpus = await (loading ??= load(indexUrl)).catch(() => undefined);
-  postMessage({ query, answer: corpus && search(query, corpus) } satisfies SearchReply);
+  const reply = (answer?: Answer): void => postMessage({ query, answer } satisfies SearchReply);
+  try {
+    const documents = await (loading ??= load(indexUrl));
+    // The dialog opens without a query, so the index is built while the reader types.
+    if (query === '') reply(suggest(query, documents));
+    corpus ??= new Corpus(documents);
+  } catch {
+    return reply();
+  }
+  if (query !== '') reply(search(query, corpus));
 });

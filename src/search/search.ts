@@ -49,13 +49,7 @@ export function search(query: string, corpus: Corpus): Answer {
   const concepts = parseQuery(query, corpus);
   const intent = readIntent(query.slice(0, QUERY_CHARACTERS_MAX));
   const matches = rank(concepts, intent, corpus);
-  if (matches.length === 0) {
-    const results = STARTING_POINTS.flatMap((url) => {
-      const document = corpus.documents.find(({ source }) => source.url === url)?.source;
-      return document ? describe({ document, section: undefined, score: 0 }, [], false) : [];
-    });
-    return { outcome: hasSubject(query) ? 'no-match' : 'no-query', results };
-  }
+  if (matches.length === 0) return suggest(query, corpus.sources);
   const byPage = new Map<string, Match>();
   for (const match of matches) {
     if (byPage.size === RESULTS_MAX || match.score < SCORE_MIN * matches[0]!.score) break;
@@ -65,6 +59,15 @@ export function search(query: string, corpus: Corpus): Answer {
   const shown = reservePlace([...byPage.values()], intent);
   const results = shown.map((match) => describe(match, concepts, intent.wantsLab));
   return { outcome: 'found', results };
+}
+
+/** The places to start, which need no index. */
+export function suggest(query: string, documents: readonly SearchDocument[]): Answer {
+  const results = STARTING_POINTS.flatMap((start) => {
+    const document = documents.find(({ url }) => url === start);
+    return document ? describe({ document, section: undefined, score: 0 }, [], false) : [];
+  });
+  return { outcome: hasSubject(query) ? 'no-match' : 'no-query', results };
 }
 
 /** Long pages have more of a wordy query, and would crowd out the short one that answers it. */

@@ -18,7 +18,9 @@ export interface Analysis {
 
 /** A negative contraction, an acronym before another word, or a word. */
 const WORD = /[A-Za-z]+n['’]t\b|\p{Lu}+(?=\p{Lu}\p{Ll}{2})|[\p{Lu}\d]*[\p{Ll}\p{Lo}\d]+|\p{Lu}+/gu;
-const COMPOUND = /\p{L}+(?:[-_]\p{L}+)+|\p{L}*(?:\p{Ll}\p{Lu}|\p{Lu}{2}\p{Ll}{2})\p{L}*/gu;
+/** Without the lookbehind, it would be tried again at each letter of an ordinary word. */
+const COMPOUND =
+  /(?<!\p{L})(?:\p{L}+(?:[-_]\p{L}+)+|\p{L}*(?:\p{Ll}\p{Lu}|\p{Lu}{2}\p{Ll}{2})\p{L}*)/gu;
 /** Their stems would be those of unrelated words, such as "terminating" and "operation". */
 const UNSTEMMED = /^(certification|terminal|operator|designer|experiment)s?$/;
 const SYNONYM_WORDS_MAX = 4;
@@ -53,10 +55,13 @@ export function termOf(name: string): string {
 }
 
 export function splitWords(text: string): Token[] {
-  return [...text.matchAll(WORD)].map(({ 0: word, index: start }) => {
-    const value = /['’]/.test(word) ? 'not' : word.toLowerCase();
-    return { value, start, end: start + word.length };
-  });
+  const words: Token[] = [];
+  for (const match of text.matchAll(WORD)) {
+    const word = match[0];
+    const value = word.endsWith('’t') || word.endsWith("'t") ? 'not' : word.toLowerCase();
+    words.push({ value, start: match.index, end: match.index + word.length });
+  }
+  return words;
 }
 
 /** @param words the text's words, if they've been split or corrected already */
@@ -72,13 +77,22 @@ export function analyze(text: string, words = splitWords(text)): Analysis {
       terms.push({ value: stem(value), start, end });
     }
   }
-  const ends = new Map(terms.map(({ start, end }) => [start, end]));
-  const compounds = [...text.matchAll(COMPOUND)].flatMap(({ 0: name, index: start }) => {
+  return { terms, compounds: findCompounds(text, terms) };
+}
+
+/** Leaves out a name that's already one term, as a synonym. */
+function findCompounds(text: string, terms: readonly Token[]): Token[] {
+  const compounds: Token[] = [];
+  let at = 0;
+  for (const { 0: name, index: start } of text.matchAll(COMPOUND)) {
     const end = start + name.length;
-    if ((ends.get(start) ?? 0) >= end) return [];
-    return { value: termOf(name.toLowerCase().replace(/[-_]/g, '')), start, end };
-  });
-  return { terms, compounds };
+    // A corrected word can become two terms that start at the same place.
+    while (at < terms.length && terms[at]!.start <= start) at++;
+    const term = terms[at - 1];
+    if (term?.start === start && term.end >= end) continue;
+    compounds.push({ value: termOf(name.toLowerCase().replace(/[-_]/g, '')), start, end });
+  }
+  return compounds;
 }
 
 /** The longest name in the synonym table that starts at this word. */
