@@ -7,6 +7,9 @@ import { formatMoment } from '../../ui/format-clock.ts';
 import { formatLatency, formatPeer, formatRowStatus } from './row-text.ts';
 import { explainRow } from './row-explanation.ts';
 
+/** More than fit in the list. It follows its end, so these rows need their real height. */
+const ROWS_LAID_OUT = 30;
+
 interface Props {
   feed: RequestFeed;
   rows: readonly RequestRow[];
@@ -21,8 +24,8 @@ export default function RequestRows({ feed, rows }: Props) {
   };
   return (
     <ol>
-      {rows.map((row) => (
-        <li key={row.id}>
+      {rows.map((row, at) => (
+        <li key={row.id} class={at < rows.length - ROWS_LAID_OUT ? 'is-earlier' : undefined}>
           <Line row={row} isOpen={row.id === open.value} toggle={toggle} />
           {row.id === open.value && <Details feed={feed} row={row} />}
         </li>
