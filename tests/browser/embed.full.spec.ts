@@ -55,7 +55,7 @@ for (const kind of ['isolated', 'plain']) {
     await expect(frame.locator('.q-view-stage')).toBeVisible();
     await expect.poll(() => frame.locator('.xterm-rows > div').count()).toBeGreaterThanOrEqual(10);
     await expect(frame.getByRole('banner')).toHaveCount(0);
-    await expect(frame.getByRole('heading', { name: words.title })).toBeInViewport();
+    await expect(frame.locator('.q-head').getByRole('heading')).toHaveText(words.title);
     await expect(
       frame.getByText(`Step 1 of ${allSteps.length}: ${words.steps[0]!.title}`),
     ).toBeInViewport();
