@@ -5,8 +5,8 @@
  * plan.ts runs the stages in order: find the commands (prompts.ts, find-commands.ts, tabs.ts), bind
  * values (uses.ts, proposals.ts, values.ts), set aside what can't run (manual-steps.ts), pick hosts
  * (hosts.ts), set aside what shouldn't run (misleading-steps.ts), and add what the runbook assumes
- * (setup.ts, upgrade.ts). Nothing is executed: inventory.ts and subcommands.ts say what the lab has.
- * Each decision goes through guesses.ts, where the author's choice can replace it.
+ * (setup.ts, upgrade.ts). Nothing is executed: inventory.ts and subcommands.ts say what the lab
+ * has. Each decision goes through guesses.ts, where the author's choice can replace it.
  */
 import { readFrontmatter } from '../markdown/frontmatter.ts';
 import { LabFileError, LINES_MAX, readLabFile } from '../markdown/index.ts';

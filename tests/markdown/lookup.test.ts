@@ -5,6 +5,7 @@ import { openSession } from '../../labs/host/open-session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import type { MarkdownLab } from '../../labs/markdown/index.ts';
 import { readPageText } from '../../labs/markdown/page-text.ts';
+import { HOME } from '../../src/lab/files/paths.ts';
 import { describeError, fence, frontmatter, read } from './lab-files.ts';
 
 function labWith(values: object, ...body: string[]): MarkdownLab {
@@ -64,7 +65,7 @@ test('Solve looks a value up on the workstation, in any quoting, each time', asy
   playStep(session, 'print');
   expect(session.markdown!.checks.findProblem('print')).toBeUndefined();
   const { files } = session.cluster.machine('workstation');
-  expect(files.read('/root/out')).toBe('first\n'.repeat(commands.length));
+  expect(files.read(`${HOME}/out`)).toBe('first\n'.repeat(commands.length));
 });
 
 test('the page shows the lookup, and runs the command that Solve types', () => {

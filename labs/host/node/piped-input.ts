@@ -131,7 +131,7 @@ export class PipedInput {
     }
   }
 
-  /** The lab starts a new shell, but a script means to stop. The old shell's status isn't reported. */
+  /** The lab starts a new shell, but a script means to stop. Nothing reports the old status. */
   #handleLogout(): void {
     const text = this.#running?.text.trim() ?? '';
     const codes = [...text.matchAll(/\bexit\b *([^\s;)}]*)/g)].map(([, code]) => code!);
