@@ -6,6 +6,9 @@ import { isAbsolute, join, posix, relative, sep } from 'node:path';
 /** A progress file refuses ids of over 200 characters. */
 const NAME_LENGTH_MAX = 190;
 
+const MDX_REFUSAL =
+  'This is MDX, whose imports and components need a build, and --labs publishes without one. Use plain Markdown, in which a list of links is a path, or put the page in team/pages/ of a clone.';
+
 /**
  * @typedef {object} FolderLab
  * @property {string} path  relative to the folder, with `/` between its parts
@@ -41,6 +44,8 @@ export function readLabFolder(folder, { isMarkdownPath, readLab }, warn) {
     if (other) return `${file}: ${join(folder, other)} is also at /${id}/. Rename one of them.`;
     const document = readLab(file);
     if (typeof document === 'string') return document;
+    const mdxLine = findMdxLine(path, document);
+    if (mdxLine > 0) return `${file}:${mdxLine}: ${MDX_REFUSAL}`;
     for (const { line, message } of document.file.warnings) {
       warn(`${file}:${line}: warning: ${message}`);
     }
@@ -81,6 +86,22 @@ function listLabFiles(folder, below, isMarkdownPath, warn) {
     warn(`${file}: warning: Skipped, because it doesn't lead to a file in ${folder}.`);
     return [];
   });
+}
+
+/**
+ * Finds an import, an export or a component outside the file's code blocks. An adapted runbook's
+ * tabs are understood, and a file that's only named `.mdx` is fine.
+ * @param {string} path @param {FolderLab['document']} document @returns {number} 0 if there is none
+ */
+function findMdxLine(path, { file }) {
+  if (file.isAdapted) return 0;
+  const prose = file.visibleText.replaceAll(/^\s*(```|~~~)[^]*?^\s*\1/gm, (block) =>
+    block.replaceAll(/./g, ''),
+  );
+  const isImport = /^import .* from ['"]/;
+  const isMdx = /^(?:import .* from ['"]|export (?:const|default) |\s*<[A-Z][a-z]\w*(?:\s|\/>))/;
+  const pattern = /\.mdx$/i.test(path) ? isMdx : isImport;
+  return prose.split('\n').findIndex((line) => pattern.test(line)) + 1;
 }
 
 /**

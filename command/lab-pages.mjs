@@ -1,12 +1,16 @@
 // @ts-check
-// Adds a team's Markdown labs to the packed site without a build, by editing its HTML. Each lab
-// gets a copy of /lab/, a link in Learn's sidebar, a row on /progress/ and a sitemap entry.
-// The markup follows Starlight's sidebar, src/site/route-data.ts and ChapterRow.astro.
+// Adds a team's Markdown files to the packed site without a build, by editing its HTML. Each gets a
+// copy of /lab/ or /page/, a card, a link in Learn's sidebar, a row on /progress/ and a sitemap
+// entry. The markup follows Starlight's sidebar, src/site/route-data.ts and ChapterRow.astro.
 import { resolveUrls } from './lab-urls.mjs';
 import { escape, openPart, packedChapters } from './own-parts.mjs';
+import { replace } from './replace.mjs';
+import { addIncidentCards, addTeamCards } from './team-cards.mjs';
 
 /**
  * @typedef {object} LabPage
+ * @property {'path' | 'page' | 'lab' | 'incident'} kind
+ * @property {'lab' | 'page'} route  the page that it's a copy of
  * @property {string} title
  * @property {string} description
  * @property {string} href  includes the base path
@@ -22,25 +26,42 @@ const GROUP_END = '</ul></details></li>';
 
 /**
  * @param {import('./lab-folder.mjs').LabFolder} folder
- * @param {string} base @param {import('./lab-folder.mjs').Warn} warn
+ * @param {import('./lab-urls.mjs').Site} site @param {import('./reader.mjs').Reader} reader
+ * @param {import('./lab-folder.mjs').Warn} warn
  * @returns {TeamLabs}
+ * @throws with a line for each wrong link in a path
  */
-export function publishLabs(folder, base, warn) {
+export function publishLabs(folder, site, reader, warn) {
+  /** @type {string[]} */
+  const mistakes = [];
   /** @type {Map<string, Buffer>} */
   const images = new Map();
   const pages = folder.labs.map((lab) => {
     const { source, words } = lab.document;
-    const resolved = resolveUrls(lab, folder, base, warn);
+    const resolved = resolveUrls(lab, folder, site, reader, warn);
+    mistakes.push(...resolved.mistakes);
     for (const [path, bytes] of resolved.images) images.set(path, bytes);
     return {
+      kind: kindOf(lab.document, reader),
+      route: reader.routeOf(lab.document),
       title: words.title,
       description: words.summary,
-      href: `${base}${encodeURI(lab.id)}/`,
+      href: `${site.base}${encodeURI(lab.id)}/`,
       steps: words.steps.map(({ id }) => id),
       published: { ...source, id: lab.id, urls: resolved.urls },
     };
   });
+  if (mistakes.length > 0) throw new Error(mistakes.join('\n'));
   return { pages, images };
+}
+
+/**
+ * @param {import('./lab-folder.mjs').FolderLab['document']} document
+ * @param {import('./reader.mjs').Reader} reader @returns {LabPage['kind']}
+ */
+function kindOf(document, { listPathEntries }) {
+  if (document.isLab) return document.file.isIncident ? 'incident' : 'lab';
+  return listPathEntries(document).length > 0 ? 'path' : 'page';
 }
 
 /**
@@ -57,17 +78,48 @@ export function addLabs(files, { pages, images }, site = '') {
   };
   for (const page of pages) {
     const path = `${page.published.id}/index.html`;
-    edit(path, (html) => addLinks(fillLabPage(html, page), pages, page), 'lab/index.html');
+    edit(
+      path,
+      (html) => addLinks(fillLabPage(html, page), pages, page),
+      `${page.route}/index.html`,
+    );
   }
   for (const path of files.keys()) {
     if (path.endsWith('.html')) edit(path, (html) => addLinks(html, pages));
   }
   edit('progress/index.html', (html) => addProgressRows(html, pages));
+  const incidents = pages.filter(({ kind }) => kind === 'incident');
+  edit('index.html', (html) => addTeamCards(html, pages));
+  edit('learn/index.html', (html) => addTeamCards(html, pages));
+  edit('incidents/index.html', (html) => addIncidentCards(html, incidents));
+  edit('course.json', (json) =>
+    JSON.stringify({ ...JSON.parse(json), markdownIncidents: incidents.map(toIncident) }),
+  );
+  edit('pages.json', (json) =>
+    JSON.stringify({ ...JSON.parse(json), ...Object.fromEntries(pages.map(toSitePage)) }),
+  );
   const urls = pages.map(({ href }) => `<url><loc>${site}${href}</loc></url>`).join('');
   edit('sitemap-0.xml', (xml) => replace(xml, /(?=<\/urlset>)/, () => urls));
   edit('search.json', (json) => JSON.stringify([...JSON.parse(json), ...pages.map(toDocument)]));
   for (const [path, bytes] of images) result.set(path, () => bytes);
   return result;
+}
+
+/** @param {LabPage} page @returns {import('../src/progress/course.ts').CourseIncident} */
+function toIncident({ published, title }) {
+  return { id: published.id, title, difficulty: 'medium', causeCount: 1, assumes: [] };
+}
+
+/**
+ * @param {LabPage} page
+ * @returns {[string, import('../src/progress/path/site-pages.ts').SitePage]}
+ */
+function toSitePage({ kind, published: { id }, steps, title }) {
+  const labs = [{ id, guided: steps, unguided: [] }];
+  return [
+    encodeURI(`/${id}/`),
+    { title, ...(steps.length > 0 && { labs }), ...(kind === 'incident' && { isIncident: true }) },
+  ];
 }
 
 /**
@@ -87,7 +139,10 @@ function fillLabPage(html, { title, description, published }) {
     .replaceAll('<', '\\u003c')
     .replaceAll('_quorate_', '\\u005fquorate_');
   const own = html
-    .replace(/(?<=(?:rel="canonical" href|"og:url" content)="[^"]*\/)lab\/?(?=")/g, () => path)
+    .replace(
+      /(?<=(?:rel="canonical" href|"og:url" content)="[^"]*\/)(?:lab|page)\/?(?=")/g,
+      () => path,
+    )
     // The report link names this page. There is no edit link, since the file isn't the course's.
     .replace(/<!--own links \S*?-->/, () => openPart('links', { title, address: `/${path}` }))
     // The description is the start of the text, which would otherwise appear twice.
@@ -166,14 +221,4 @@ function formatRow({ href, published: { id }, steps, title }) {
   );
   const link = `<th scope="row"><a href="${href}">${escape(title)}</a></th>`;
   return `<tr data-chapter="${escape(JSON.stringify(outline))}">${link}${cells.join('')}</tr>`;
-}
-
-/**
- * Fails if the pattern is absent, so that a change to the site's markup can't go unnoticed.
- * @param {string} text @param {RegExp} pattern @param {(found: string) => string} format
- * @returns {string}
- */
-function replace(text, pattern, format) {
-  if (text.search(pattern) === -1) throw new Error(`The packed site has nothing like ${pattern}.`);
-  return text.replace(pattern, format);
 }

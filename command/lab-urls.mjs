@@ -1,26 +1,29 @@
 // @ts-check
-// Finds the site's URL for each relative link and image in a team's lab.
+// Finds the site's URL for each link and image in a team's file.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { extname, join, posix } from 'node:path';
 import { findInside } from './lab-folder.mjs';
 
-/** @typedef {import('../labs/host/protocol/lab-file.ts').TextNode} TextNode */
-/** @typedef {Extract<TextNode, {url: string}>} Reference */
+/** @typedef {import('../labs/host/protocol/page-links.ts').Reference} Reference */
+/** @typedef {import('./own-parts.mjs').Place & {pages: string[]}} Site  with its pages' paths */
 
 const BITMAP = /^\.(?:avif|gif|jpe?g|png|webp)$/;
 const INLINE_BITMAP = /^data:image\/(?:avif|gif|jpeg|png|webp)[;,]/;
-const ABSOLUTE_URL = /^(?:[a-z][a-z\d+.-]*:|\/\/)/i;
 const QUOTED_LENGTH_MAX = 100;
 
 /**
  * @param {import('./lab-folder.mjs').FolderLab} lab
  * @param {import('./lab-folder.mjs').LabFolder} all
- * @param {string} base @param {import('./lab-folder.mjs').Warn} warn
- * @returns {{urls: Record<string, string>, images: Map<string, Buffer>}} `images` are the files
- *   that the site needs, by path
+ * @param {Site} site @param {import('./reader.mjs').Reader} reader
+ * @param {import('./lab-folder.mjs').Warn} warn
+ * @returns {{urls: Record<string, string>, images: Map<string, Buffer>, mistakes: string[]}}
+ *   `images` are the files that the site needs, by path. A path's wrong link is a mistake.
  */
-export function resolveUrls({ document, path }, { folder, labs }, base, warn) {
+export function resolveUrls({ document, path }, { folder, labs }, site, reader, warn) {
+  const { base } = site;
+  const { isAbsoluteUrl } = reader;
+  const pages = [...site.pages, ...labs.map(({ id }) => encodeURI(`/${id}/`))];
   /** @type {Map<string, Buffer>} */
   const images = new Map();
 
@@ -41,35 +44,34 @@ export function resolveUrls({ document, path }, { folder, labs }, base, warn) {
 
   /** @param {Reference} reference @returns {string | undefined} */
   const publish = ({ kind, url }) => {
-    if (ABSOLUTE_URL.test(url)) return INLINE_BITMAP.test(url) ? url : undefined;
+    if (isAbsoluteUrl(url)) return INLINE_BITMAP.test(url) ? url : undefined;
     const written = decode(url.replace(/[?#].*/s, ''));
     const target = posix.join(written.startsWith('/') ? '.' : posix.dirname(path), written);
     const linked = kind === 'link' ? labs.find((lab) => isLinkTo(target, lab.path)) : undefined;
-    if (linked === undefined) return publishImage(target);
-    return `${base}${encodeURI(linked.id)}/${/#.*/s.exec(url)?.[0] ?? ''}`;
+    if (linked) return `${base}${encodeURI(linked.id)}/${/#.*/s.exec(url)?.[0] ?? ''}`;
+    const page = kind === 'link' ? reader.findSiteUrl(url, pages) : undefined;
+    return page === undefined ? publishImage(target) : base + page.slice(1);
   };
 
-  const references = listReferences([...document.body, ...document.debrief]);
+  /** @type {string[]} */
+  const mistakes = [];
+  const items = reader.listPathEntries(document).map(({ link }) => link);
+  const files = labs.map((lab) => posix.relative(posix.dirname(path), lab.path));
+  const references = reader.listReferences([...document.body, ...document.debrief]);
   const entries = references.flatMap((reference) => {
     const { kind, url } = reference;
-    if (kind === 'link' && (ABSOLUTE_URL.test(url) || /^(?:#|$)/.test(url))) return [];
+    if (kind === 'link' && (isAbsoluteUrl(url) || /^(?:#|$)/.test(url))) return [];
     const published = publish(reference);
     if (published !== undefined) return [[url, published]];
-    const lines = document.file.visibleText.split('\n');
-    const line = lines.findIndex((text) => text.includes(url)) + 1 || 1;
-    warn(`${join(folder, path)}:${line}: warning: ${explain(reference, folder)}`);
+    const place = `${join(folder, path)}:${reader.findLine(document, url)}`;
+    if (items.includes(reference)) {
+      mistakes.push(`${place}: ${reader.explainWrongLink(url, [...files, ...pages])}`);
+    } else {
+      warn(`${place}: warning: ${explain(reference, folder, isAbsoluteUrl(url))}`);
+    }
     return [];
   });
-  return { urls: Object.fromEntries(entries), images };
-}
-
-/** @param {readonly TextNode[]} nodes @returns {Reference[]} */
-function listReferences(nodes) {
-  return nodes.flatMap((node) => {
-    if (typeof node === 'string') return [];
-    const inner = 'children' in node ? listReferences(node.children) : [];
-    return 'url' in node ? [node, ...inner] : inner;
-  });
+  return { urls: Object.fromEntries(entries), images, mistakes };
 }
 
 /**
@@ -82,11 +84,15 @@ function isLinkTo(target, path) {
   return spellings.some((one) => one.normalize() === target.replace(/\/$/, '').normalize());
 }
 
-/** @param {Reference} reference @param {string} folder @returns {string} */
-function explain({ kind, url }, folder) {
+/**
+ * @param {Reference} reference @param {string} folder @param {boolean} isRemote
+ * @returns {string}
+ */
+function explain({ kind, url }, folder, isRemote) {
   const quoted = JSON.stringify(url.slice(0, QUOTED_LENGTH_MAX));
-  if (kind === 'link') return `${quoted} isn't a lab or an image in ${folder}, so it isn't linked.`;
-  if (ABSOLUTE_URL.test(url)) {
+  if (kind === 'link')
+    return `${quoted} isn't a page of the course, or a lab or an image in ${folder}, so it isn't linked.`;
+  if (isRemote) {
     return `The image ${quoted} isn't shown, because it isn't a local file. Save it in ${folder}.`;
   }
   const types = 'PNG, JPEG, GIF, WebP, AVIF or SVG';

@@ -1,5 +1,5 @@
 // @ts-check
-// `quorate link`: makes the link that carries a Markdown lab.
+// `quorate link`: makes the link that carries a Markdown lab, page or path.
 import { parseBase, parseOrigin } from './address.mjs';
 
 /** Where `quorate serve` listens by default. */
@@ -19,15 +19,21 @@ export function parseSiteUrl(url) {
 /**
  * @param {string} file @param {string} site  ends in `/`
  * @param {import('./reader.mjs').Reader} reader
+ * @param {string[]} [sitePages]  the paths of the pages that a path may link to
  * @returns {Promise<string>}
  * @throws if the file has a mistake, or doesn't fit in a link
  */
-export async function makeLink(file, site, { encodeLabFile, readLab, URL_LENGTH_MAX }) {
-  const lab = readLab(file);
+export async function makeLink(
+  file,
+  site,
+  { encodeLabFile, readLab, routeOf, URL_LENGTH_MAX },
+  sitePages,
+) {
+  const lab = readLab(file, sitePages);
   if (typeof lab === 'string') throw new Error(lab);
   for (const { line, message } of lab.file.warnings)
     console.warn(`${file}:${line}: warning: ${message}`);
-  const link = `${site}lab/#md=${await encodeLabFile(lab.source)}`;
+  const link = `${site}${routeOf(lab)}/#md=${await encodeLabFile(lab.source)}`;
   if (link.length <= URL_LENGTH_MAX) return link;
   const [length, limit] = [link.length, URL_LENGTH_MAX].map((n) => n.toLocaleString('en-US'));
   throw new Error(

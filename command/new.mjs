@@ -1,11 +1,12 @@
 // @ts-check
-// `quorate new`: writes a working Markdown lab or incident from command/templates/.
+// `quorate new`: writes a working Markdown lab, incident or path from command/templates/.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
-const kinds = ['lab', 'incident'];
+const kinds = ['lab', 'incident', 'path'];
 const usage = `Usage: quorate new [FILE.md]            Write a lab (default: lab.md)
-       quorate new incident [FILE.md]   Write an incident (default: incident.md)`;
+       quorate new incident [FILE.md]   Write an incident (default: incident.md)
+       quorate new path [FILE.md]       Write a path for a new colleague (default: path.md)`;
 
 /**
  * Never overwrites a file.
@@ -15,7 +16,7 @@ const usage = `Usage: quorate new [FILE.md]            Write a lab (default: lab
 export function createLabFile(args, directory = '.') {
   if (args.includes('--help') || args.includes('-h')) return console.log(usage);
   const [first = ''] = args;
-  const [kind, name = kind, ...rest] = kinds.includes(first) ? args : ['lab', ...args];
+  const [kind = first, name = kind, ...rest] = kinds.includes(first) ? args : ['lab', ...args];
   if (!name || name.startsWith('-') || rest.length > 0) return fail(usage, 2);
   const file = /\.(?:mdx?|markdown)$/i.test(name) ? name : `${name}.md`;
   const path = resolve(directory, file);
@@ -28,16 +29,21 @@ export function createLabFile(args, directory = '.') {
     const exists = code === 'EEXIST' && syscall === 'open';
     return fail(exists ? `${file} already exists. Choose another name.` : message, 1);
   }
-  console.log(`Created ${file}. Edit it, then:\n\n${formatNextSteps(file)}`);
+  console.log(`Created ${file}. Edit it, then:\n\n${formatNextSteps(file, kind)}`);
 }
 
-/** @param {string} file @returns {string} */
-function formatNextSteps(file) {
+/** @param {string} file @param {string} kind @returns {string} */
+function formatNextSteps(file, kind) {
   const [quoted, folder] = [file, dirname(file)].map((path) =>
     /^[\w./-]+$/.test(path) ? path : `"${path}"`,
   );
   /** @type {[command: string, purpose: string][]} */
-  const steps =
+  const sharing = [
+    [`quorate link ${quoted}`, 'print a link to it, which opens while you serve the course'],
+    [`quorate serve --labs ${folder}`, 'serve the course, with a page for each lab there'],
+  ];
+  /** @type {[command: string, purpose: string][]} */
+  const trying =
     process.env['npm_lifecycle_event'] === 'new'
       ? [
           [`npm run test:lab -- ${quoted}`, 'test it'],
@@ -46,9 +52,9 @@ function formatNextSteps(file) {
       : [
           [`quorate test ${quoted}`, 'test it'],
           [`quorate lab ${quoted}`, 'try it in this terminal'],
-          [`quorate link ${quoted}`, 'print a link to it, which opens while you serve the course'],
-          [`quorate serve --labs ${folder}`, 'serve the course, with a page for each lab there'],
+          ...sharing,
         ];
+  const steps = kind === 'path' ? sharing : trying;
   const width = Math.max(...steps.map(([command]) => command.length));
   return steps.map(([command, purpose]) => `  ${command.padEnd(width)}  # ${purpose}`).join('\n');
 }

@@ -13,17 +13,19 @@ import { createLabFile } from './new.mjs';
 import { loadReader } from './reader.mjs';
 import { serveSite } from './serve.mjs';
 import { readSettings } from './settings.mjs';
-import { openSite, packed } from './site.mjs';
+import { listSitePages, openSite, packed } from './site.mjs';
 
 const usage = `Usage: quorate [serve]          Serve the course
        quorate export DIR       Write the static site to a new or empty directory
        quorate new FILE.md      Write a working Markdown lab to start from
        quorate new incident FILE.md
                                 The same, for an outage that readers diagnose
+       quorate new path FILE.md
+                                The same, for a list of links that onboards a colleague
        quorate adapt FILE.md NEW.md
                                 Copy a runbook, with the settings that make it run as a lab
        quorate test PATH...     Test Markdown labs, or folders of them, on a simulated cluster
-       quorate link FILE.md     Print a link that carries a Markdown lab
+       quorate link FILE.md     Print a link that carries a Markdown lab or path
        quorate lab FILE.md      Open a Markdown lab in this terminal
        quorate lab NAME         Open one of the course's labs in this terminal
        quorate lab incident     Get paged for a random incident
@@ -177,7 +179,7 @@ async function printLink([file, extra], { site }) {
         ' such as https://learn.example/k8s/.',
     );
   }
-  console.log(await makeLink(file, url, await loadReader()));
+  console.log(await makeLink(file, url, await loadReader(), listSitePages()));
   if (site !== undefined) return;
   // On stderr, so that a pipe gets only the link.
   console.error('This link opens while `quorate serve` runs here. To share it, add --site URL.');
@@ -190,8 +192,9 @@ async function printLink([file, extra], { site }) {
 async function assembleSite(settingsFile, labsFolder, place) {
   const settings = readOwn(settingsFile, labsFolder !== undefined);
   if (labsFolder === undefined) return { files: openSite(settings, place), pages: [] };
-  const folder = readLabFolder(labsFolder, await loadReader(), console.warn);
-  const labs = publishLabs(folder, place.base, console.warn);
+  const reader = await loadReader();
+  const folder = readLabFolder(labsFolder, reader, console.warn);
+  const labs = publishLabs(folder, { ...place, pages: listSitePages() }, reader, console.warn);
   return { files: openSite(settings, place, undefined, labs), pages: labs.pages };
 }
 

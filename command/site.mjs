@@ -13,6 +13,11 @@ import { fillName, fillParts, ownFiles } from './own-parts.mjs';
 /** What scripts/release/pack.mjs makes: see there. */
 export const packed = fileURLToPath(new URL('../packed/', import.meta.url));
 
+/** @param {string} [folder] @returns {string[]} the URL paths of the site's pages */
+export function listSitePages(folder = `${packed}site/`) {
+  return Object.keys(JSON.parse(readFileSync(`${folder}pages.json`, 'utf8')));
+}
+
 /** What has a place for settings. */
 const fillers = new Map([
   ['.html', fillParts],

@@ -1,5 +1,8 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
 import LabText from '../document/markdown/LabText.tsx';
+import { showTextPage } from '../document/text-page/TextPage.tsx';
+import { load } from '../ui/loading/report.ts';
 import Adapt from './Adapt.tsx';
 import FileBar from './FileBar.tsx';
 import Results from './Results.tsx';
@@ -45,6 +48,14 @@ export default function Creator({ bench }: { bench: Workbench }) {
   );
 }
 
+function PagePreview({ page }: { page: LabDocument }) {
+  const holder = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    void load('The preview', showTextPage(page, holder.current!, { isPreview: true }));
+  }, []);
+  return <div ref={holder} />;
+}
+
 /** The running lab's own text is tied to its steps, so it's shown whenever it's up to date. */
 function Preview({ bench }: { bench: Workbench }) {
   const holder = useRef<HTMLDivElement>(null);
@@ -56,7 +67,8 @@ function Preview({ bench }: { bench: Workbench }) {
     <>
       {lab && <p class="q-create-title">{lab.words.title}</p>}
       <div ref={holder} hidden={!isRunning} />
-      {nodes && !isRunning && (
+      {lab?.isLab === false && <PagePreview key={lab.file.id} page={lab} />}
+      {lab?.isLab && nodes && !isRunning && (
         <div>
           <LabText nodes={nodes} />
         </div>

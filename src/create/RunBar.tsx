@@ -1,5 +1,6 @@
 import { useSignal } from '@preact/signals';
 import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
+import { routeOf } from '../../labs/host/protocol/page-links.ts';
 import { fileNameOf } from './drafts.ts';
 import Modal from './Modal.tsx';
 import Share from './Share.tsx';
@@ -15,7 +16,7 @@ const tabs = [
 /** The tabs, the main actions, and whether the lab runs the text in the editor. */
 export default function RunBar({ bench }: { bench: Workbench }) {
   const shared = useSignal<LabDocument | undefined>(undefined);
-  const isStale = bench.reading.value !== undefined && !bench.isRunningDraft.value;
+  const isStale = needsRun(bench);
   const switchTab = ({ currentTarget, key }: KeyboardEvent): void => {
     if (key !== 'ArrowLeft' && key !== 'ArrowRight') return;
     const other = (currentTarget as Element).querySelector<HTMLElement>('[aria-selected=false]')!;
@@ -71,7 +72,10 @@ export default function RunBar({ bench }: { bench: Workbench }) {
         {describeLab(bench)}
       </p>
       {shared.value && (
-        <Modal title="Share this lab" onClose={() => (shared.value = undefined)}>
+        <Modal
+          title={`Share this ${routeOf(shared.value)}`}
+          onClose={() => (shared.value = undefined)}
+        >
           <Share lab={shared.value} name={fileNameOf(bench.draft.value)} />
         </Modal>
       )}
@@ -79,8 +83,14 @@ export default function RunBar({ bench }: { bench: Workbench }) {
   );
 }
 
-function describeLab({ isRunningDraft, reading, running, session, tab }: Workbench): string {
+function needsRun({ isRunningDraft, lab, reading }: Workbench): boolean {
+  return reading.value !== undefined && lab.value?.isLab !== false && !isRunningDraft.value;
+}
+
+function describeLab({ isRunningDraft, lab, reading, running, session, tab }: Workbench): string {
   if (reading.value === undefined) return '';
+  if (lab.value?.isLab === false)
+    return 'This page has nothing to run. See it in Preview, or share it.';
   if (running.value === undefined) return 'No lab is running yet. Click Run to start one.';
   if (!isRunningDraft.value) return 'The lab is running a different text. Click Run to update it.';
   if (session.value?.failure.value?.setup) return 'The lab didn’t start, because its setup failed.';
@@ -95,6 +105,7 @@ async function reviewDraft(bench: Workbench): Promise<LabDocument | undefined> {
   if (lab === undefined) return undefined;
   const { text } = lab.source;
   const isTemplate = templates.some((template) => template.text === text);
-  const texts = isTemplate ? [] : [{ title: 'Your Markdown file, with its solutions', text }];
+  const title = lab.isLab ? 'Your Markdown file, with its solutions' : 'Your Markdown file';
+  const texts = isTemplate ? [] : [{ title, text }];
   return (await reviewOutgoing({ what: 'link', action: 'Continue', texts })) ? lab : undefined;
 }

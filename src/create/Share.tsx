@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { URL_LENGTH_MAX } from '../../labs/host/protocol/compressed-text.ts';
 import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
+import { routeOf } from '../../labs/host/protocol/page-links.ts';
 import Copied from '../ui/Copied.tsx';
 import { download } from '../ui/download.ts';
 import { formatIframe } from '../ui/iframe-code.ts';
@@ -21,7 +22,10 @@ interface Props {
 export default function Share({ lab, name }: Props) {
   const encoded = useSignal<string | undefined>(undefined);
   const format = useSignal<'svg' | 'png'>('svg');
-  useEffect(() => void linkToLab(lab.source).then((link) => (encoded.value = link)), []);
+  useEffect(
+    () => void linkToLab(lab.source, routeOf(lab)).then((link) => (encoded.value = link)),
+    [],
+  );
   const link = encoded.value;
   if (link === undefined) return null;
   if (link.length > URL_LENGTH_MAX) return <TooLong lab={lab} name={name} length={link.length} />;
@@ -43,13 +47,17 @@ export default function Share({ lab, name }: Props) {
         </a>
       </Snippet>
       <Snippet label="Markdown link" text={formatTextLink(title, link)} />
-      <Snippet
-        label="Markdown with a diagram"
-        text={formatImageLink(title, `${name}.${format.value}`, link)}
-      >
-        <DiagramButtons lab={lab} name={name} onChoose={(chosen) => (format.value = chosen)} />
-      </Snippet>
-      <Snippet label="Iframe" text={formatIframe(toEmbedUrl(link), `Lab: ${title}`)} />
+      {lab.isLab && (
+        <>
+          <Snippet
+            label="Markdown with a diagram"
+            text={formatImageLink(title, `${name}.${format.value}`, link)}
+          >
+            <DiagramButtons lab={lab} name={name} onChoose={(chosen) => (format.value = chosen)} />
+          </Snippet>
+          <Snippet label="Iframe" text={formatIframe(toEmbedUrl(link), `Lab: ${title}`)} />
+        </>
+      )}
     </>
   );
 }

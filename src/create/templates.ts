@@ -1,5 +1,6 @@
 import incident from '../../command/templates/incident.md?raw';
 import lab from '../../command/templates/lab.md?raw';
+import path from '../../command/templates/path.md?raw';
 import runbook from './runbook.md?raw';
 
 export const templates = [
@@ -9,6 +10,7 @@ export const templates = [
     about: 'An outage to diagnose, with a ticket and a debrief.',
     text: incident,
   },
+  { label: 'Path', about: 'A list of links for a new colleague, with their progress.', text: path },
   { label: 'Runbook', about: 'Plain Markdown with shell blocks.', text: runbook },
   { label: 'Blank', about: 'Paste your own Markdown.', text: '' },
 ] as const;

@@ -8,6 +8,8 @@ import { computed, signal } from '@preact/signals';
 import { encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, LabSource, ReadReply } from '../../labs/host/protocol/lab-file.ts';
 import { readLabFile } from '../document/markdown/read-lab-file.ts';
+import { listPathEntries } from '../../labs/host/protocol/page-links.ts';
+import { loadSitePages } from '../progress/path/site-pages.ts';
 import { showLab } from '../document/markdown/show-lab.ts';
 import type { LabSession } from '../lab/session/lab-session.ts';
 import { openSheet } from '../ui/sheet.ts';
@@ -141,6 +143,7 @@ export class Workbench {
   async run(): Promise<void> {
     const lab = await this.readFor('run it');
     if (lab === undefined) return;
+    if (!lab.isLab) return void (this.tab.value = 'preview');
     if (this.running.value === undefined) {
       await this.start(lab.source, true);
       // The text that the page opened with may have started first.
@@ -162,6 +165,7 @@ export class Workbench {
   async start({ name, text }: LabSource, isAsked: boolean): Promise<void> {
     const reply = text.trim() === '' ? undefined : await this.#readSource({ name, text });
     if (reply === undefined || !('lab' in reply) || this.running.value !== undefined) return;
+    if (!reply.lab.isLab) return;
     this.running.value = reply.lab;
     startTrial(reply.lab.words.id);
     if (isAsked) openSheet();
@@ -173,7 +177,8 @@ export class Workbench {
     const lab = await this.readFor('test it');
     if (lab === undefined) return;
     this.closeTest();
-    this.test.value = new LabTest(lab.file);
+    if (lab.isLab) this.test.value = new LabTest(lab.file);
+    else this.notice.value = 'This is a page of text, so it has no commands to test.';
   }
 
   closeTest(): void {
@@ -235,7 +240,11 @@ export class Workbench {
 
   async #readSource({ name, text }: LabSource): Promise<ReadReply | undefined> {
     try {
-      return await readLabFile({ name: name || fileNameOf({ name, text }), text });
+      const source = { name: name || fileNameOf({ name, text }), text };
+      const reply = await readLabFile(source);
+      const isPath = 'lab' in reply && listPathEntries(reply.lab).length > 0;
+      if (!isPath) return reply;
+      return await readLabFile({ ...source, sitePages: Object.keys(await loadSitePages()) });
     } catch (error) {
       this.notice.value = (error as Error).message;
       return undefined;

@@ -1,6 +1,6 @@
 /* The incident list page: its filters, the reader's results, and the "Page me" button. */
 import { readResults } from '../progress/incident-results.ts';
-import { onProgress } from '../progress/passed-steps.ts';
+import { onProgress, readProgress } from '../progress/passed-steps.ts';
 import { showDebriefLinks } from './debrief-links.ts';
 
 const list = document.querySelector<HTMLElement>('[data-incident-list]')!;
@@ -11,6 +11,9 @@ const rows = [...list.querySelectorAll('li')];
 const causesOf = (row: HTMLElement): number => Number(row.dataset['causes']);
 
 function resolvedOf(row: HTMLElement): number {
+  // A Markdown incident is a lab with one step.
+  if ('markdownIncident' in row.dataset)
+    return Math.min(1, readProgress(row.dataset['id']!).length);
   const causes = readResults(row.dataset['id']!).map(({ cause }) => cause);
   return new Set(causes.filter((cause) => cause >= 1 && cause <= causesOf(row))).size;
 }

@@ -31,6 +31,8 @@ export interface Course {
   readonly parts: readonly CoursePart[];
   /** From easy to hard. */
   readonly incidents: readonly CourseIncident[];
+  /** Added by `--labs`, for the on-call check. */
+  readonly markdownIncidents?: readonly CourseIncident[];
 }
 
 export async function fetchFromSite(path: string): Promise<Response> {

@@ -14,8 +14,8 @@ export function readProgress(lesson: string): readonly string[] {
 
 export type LabStep = readonly [lab: string, step: string];
 
-export function hasPassed(step: LabStep | undefined): boolean {
-  return step !== undefined && readProgress(step[0]).includes(step[1]);
+export function hasPassed(step: LabStep | undefined, readSteps = readProgress): boolean {
+  return step !== undefined && readSteps(step[0]).includes(step[1]);
 }
 
 /**

@@ -1,8 +1,9 @@
 /* How far the reader is with a lab or an incident, for learning paths and the progress page. */
 import type { IncidentResult } from './incident-results.ts';
-import { hasPassed, readProgress } from './passed-steps.ts';
 import { findNewSteps } from './new-steps.ts';
+import { hasPassed } from './passed-steps.ts';
 import type { LabOutline } from './outline.ts';
+import { ownProgress, type ProgressSource } from './progress-source.ts';
 import { plural } from '../ui/plural.ts';
 
 export interface ProgressCount {
@@ -24,20 +25,26 @@ export function groupLabs(labs: readonly LabOutline[]): LabOutline[][] {
 export function countSteps(
   labs: readonly LabOutline[],
   kind: 'guided' | 'unguided',
+  source: ProgressSource = ownProgress,
 ): ProgressCount {
   const count = (select: (lab: LabOutline) => readonly string[]): number =>
     labs.flatMap((lab) => lab[kind].filter((id) => select(lab).includes(id))).length;
-  const added = count(findNewSteps);
+  const added = count((lab) => findNewSteps(lab, source));
   return {
-    done: count((lab) => readProgress(lab.id)),
-    total: count((lab) => lab[kind]) - (kind === 'guided' ? added : 0) - count(findOpenRepeats),
+    done: count((lab) => source.steps(lab.id)),
+    total:
+      count((lab) => lab[kind]) -
+      (kind === 'guided' ? added : 0) -
+      count((lab) => findOpenRepeats(lab, source)),
     ...(added > 0 && { added }),
   };
 }
 
-function findOpenRepeats(lab: LabOutline): string[] {
-  const counted = [...readProgress(lab.id), ...findNewSteps(lab)];
-  return lab.guided.filter((id) => hasPassed(lab.originals?.[id]) && !counted.includes(id));
+function findOpenRepeats(lab: LabOutline, source: ProgressSource): string[] {
+  const counted = [...source.steps(lab.id), ...findNewSteps(lab, source)];
+  return lab.guided.filter(
+    (id) => hasPassed(lab.originals?.[id], source.steps) && !counted.includes(id),
+  );
 }
 
 /** Describes the attempt that needed the least help. Empty if there is no result. */

@@ -1,4 +1,4 @@
-/* A lab that has been open for a while, in Node. Undo and a shared link replay as reopening does. */
+/* A lab that has been open for a while, in Node. Undo and shared links replay like reopening. */
 import type { Figure, Workload } from './figure.ts';
 
 function longLab(minutes: number, compare: NonNullable<Figure['compare']>): Workload {

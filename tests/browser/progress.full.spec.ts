@@ -117,7 +117,7 @@ test('a learning path shows lab, Your turn and incident progress separately', as
   await page.evaluate(() => localStorage.setItem('quorate:lab-edition:1:kubelet', '2'));
   await pass(words.steps.filter((step) => !step.isUnguided));
   await page.goto('/paths/on-call/');
-  const items = page.locator('.path li');
+  const items = page.locator('.q-path li');
   await expect(items.first()).toContainText(/Lab completed\s*Your turn: to do/);
   await expect(items.nth(-3)).toContainText('Resolved with 1 hint');
   await expect(items.last()).toContainText('Incident');

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { readLabFolder } from '../../command/lab-folder.mjs';
 import { publishLabs } from '../../command/lab-pages.mjs';
 import { serveSite } from '../../command/serve.mjs';
-import { openSite } from '../../command/site.mjs';
+import { listSitePages, openSite } from '../../command/site.mjs';
 import * as reader from '../../labs/host/node/reader.ts';
 import { dist } from '../../scripts/build/built-site.mjs';
 import { fence, frontmatter } from '../markdown/lab-files.ts';
@@ -26,7 +26,8 @@ test('a team’s lab opens from the sidebar, and counts as progress', async ({ p
   const folder = info.outputPath('labs');
   mkdirSync(folder, { recursive: true });
   for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/${name}`, text);
-  const labs = publishLabs(readLabFolder(folder, reader, console.warn), '/', console.warn);
+  const site = { base: '/', pages: listSitePages(dist) };
+  const labs = publishLabs(readLabFolder(folder, reader, console.warn), site, reader, console.warn);
   const { address, close } = await serveSite(openSite({}, { base: '/' }, dist, labs), 0);
   try {
     await page.goto(`${address}progress/`);

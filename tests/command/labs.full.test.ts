@@ -6,10 +6,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import { readLabFolder } from '../../command/lab-folder.mjs';
 import { addLabs, publishLabs } from '../../command/lab-pages.mjs';
 import { makeLink, parseSiteUrl } from '../../command/link.mjs';
-import { openSite } from '../../command/site.mjs';
+import { listSitePages, openSite } from '../../command/site.mjs';
 import * as reader from '../../labs/host/node/reader.ts';
 import { decodeLabFileLink } from '../../labs/host/protocol/lab-file-link.ts';
-import { dist } from '../../scripts/build/built-site.mjs';
+import { dist, readPages } from '../../scripts/build/built-site.mjs';
 import type { PublishedLab } from '../../src/document/markdown/published-lab.ts';
 import { fence, frontmatter } from '../markdown/lab-files.ts';
 
@@ -29,7 +29,8 @@ function makeFolder(files: Record<string, string>): string {
 function publish(folder: string): ReturnType<typeof publishLabs> & { warnings: string[] } {
   const warnings: string[] = [];
   const warn = (message: string): void => void warnings.push(message.replaceAll(folder, 'DIR'));
-  return { ...publishLabs(readLabFolder(folder, reader, warn), '/k8s/', warn), warnings };
+  const site = { base: '/k8s/', pages: listSitePages(dist) };
+  return { ...publishLabs(readLabFolder(folder, reader, warn), site, reader, warn), warnings };
 }
 
 test('labs are named after their paths, and files that aren’t labs are left out', () => {
@@ -152,4 +153,36 @@ test('a link carries the file, unless it has a mistake or is too long', async ()
   for (const url of ['learn.example', 'ftp://learn.example/', 'https://learn.example/?a']) {
     expect(parseSiteUrl(url), url).toBeUndefined();
   }
+});
+
+test('a path can link to every page of the site', () => {
+  const built = readPages().filter(({ address }) => address.endsWith('/'));
+  expect(listSitePages(dist)).toEqual(expect.arrayContaining(built.map(({ address }) => address)));
+  const missing = listSitePages(dist).filter((path) => !fs.existsSync(`${dist}${path}index.html`));
+  expect(missing).toEqual([]);
+});
+
+test('course links get the base path, and a path’s wrong link stops the export', () => {
+  const path = fs.readFileSync('command/templates/path.md', 'utf8');
+  const { pages, warnings } = publish(
+    makeFolder({ 'a.md': `[Read](/start#summary) [gone](/gone/)\n\n${step}`, 'path.md': path }),
+  );
+  expect(pages.map(({ kind }) => kind)).toEqual(['lab', 'path']);
+  expect(pages[0]!.published.urls).toEqual({ '/start#summary': '/k8s/start/#summary' });
+  expect(pages[1]!.published.urls).toMatchObject({ '/start/': '/k8s/start/' });
+  expect(warnings).toEqual([expect.stringContaining('"/gone/"')]);
+
+  const wrong = '1. [a](/start/)\n2. [b](/schedular/)\n3. [c](drian.md)';
+  expect(() => publish(makeFolder({ 'drain.md': step, 'path.md': wrong }))).toThrow(
+    /path\.md:2: .*mean `\/scheduler\/`\?\n.*path\.md:3: .*mean `drain\.md`\?/,
+  );
+});
+
+test('MDX is refused with the reason, unless it’s only Markdown by another name', () => {
+  const page = "# A\n\nimport Path from '#course/Path.astro';\n\n<Path />";
+  for (const files of [{ 'a.mdx': page }, { 'a.md': page }, { 'a.mdx': '# A\n\n<Path />' }]) {
+    expect(() => publish(makeFolder(files))).toThrow(/a\.mdx?:3: This is MDX, .* need a build/);
+  }
+  const code = fence('js', "import fs from 'node:fs';");
+  expect(publish(makeFolder({ 'a.mdx': `${code}\n\n${step}` })).pages).toHaveLength(1);
 });

@@ -69,6 +69,9 @@ test(
 );
 
 test('a new file can be linked to and exported', () => {
+  for (const file of ['lab/index.html', 'pages.json']) {
+    fs.cpSync(dist + file, join(folder, 'package/packed/site', file));
+  }
   const { stdout } = quorate('new', 'ours/a.markdown');
   expect(stdout).toMatch(/test ours\/a\.markdown [^]*link ours\/a\.markdown [^]*--labs ours /);
   expect(quorate('link', 'ours/a.markdown').stdout).toMatch(
@@ -76,8 +79,9 @@ test('a new file can be linked to and exported', () => {
   );
   expect(quorate('link', 'ours/a.markdown', '--site', 'learn.example').status).toBe(2);
 
-  fs.mkdirSync(join(folder, 'package/packed/site/lab'), { recursive: true });
-  fs.copyFileSync(`${dist}lab/index.html`, join(folder, 'package/packed/site/lab/index.html'));
+  expect(quorate('new', 'path').stdout).toMatch(/^Created path\.md[^]*link path\.md/);
+  expect(quorate('link', 'path.md').stdout).toContain('4321/page/#md=');
+
   fs.writeFileSync(join(folder, 'ours.json'), '{ "chapters": "Runbooks" }');
   const exported = quorate('export', 'out', '--labs=ours', '--base=/k8s', '--settings=ours.json');
   expect(exported).toMatchObject({ stderr: '', stdout: expect.stringContaining('/k8s/labs/a/') });

@@ -178,6 +178,8 @@ function checkPage(path: string, target: string, to: Location, found: Import) {
   if (path.startsWith('src/figures/') && figureHost.test(target)) return undefined;
   // These read procedures and topologies while the site is built. No page loads them.
   if (path.startsWith('src/tested/') || path === 'src/figures/topologies.ts') return undefined;
+  // It lists the steps of the rehearsals, which are Markdown labs.
+  if (path === 'src/pages/pages.json.ts') return undefined;
   if (path === questions[0] && target === questions[1]) return undefined;
   if (path === incidentList[0] && target === incidentList[1]) return undefined;
   return "from labs/, a page may import only the host's protocol and a lesson's steps.ts";

@@ -6,10 +6,12 @@ import {
   readLabFile,
   type MarkdownLab,
 } from '../../markdown/index.ts';
+import { isLabFile } from '../../markdown/is-lab-file.ts';
 import { readPageText } from '../../markdown/page-text.ts';
 import { parseText, plainTextOf, summarize } from '../../markdown/plain-text.ts';
 import { decodeLabFile, normalizeText } from '../../markdown/text.ts';
-import type { ReadReply, ReadRequest } from '../protocol/lab-file.ts';
+import type { LabDocument, ReadReply, ReadRequest } from '../protocol/lab-file.ts';
+import { checkLoneLinks } from './check-links.ts';
 import { describeLab } from './lab-text.ts';
 
 /** Stands for a `<` that the parser mustn't see. A backslash would show inside a code span. */
@@ -22,7 +24,9 @@ export function readDocument(request: ReadRequest): ReadReply {
     const file = readLabFile(bytes, name, 'bytes' in request ? {} : request);
     const { generation, version } = file;
     const source = { name, text: normalizeText(decodeLabFile(bytes)), version, generation };
-    return { lab: { source, file, words: describeForCard(file), ...readPageText(file) } };
+    const words = describeForCard(file);
+    const lab = { source, file, words, isLab: isLabFile(file), ...readPageText(file) };
+    return request.sitePages ? withCheckedLinks(lab, request.sitePages) : { lab };
   } catch (error) {
     if (error instanceof RangeError) {
       return { mistake: { line: 1, message: 'The file’s formatting is nested too deeply.' } };
@@ -37,6 +41,13 @@ export function readDocument(request: ReadRequest): ReadReply {
     }));
     return { mistake: { ...first!, ...(others.length > 0 && { others }) } };
   }
+}
+
+function withCheckedLinks(lab: LabDocument, sitePages: readonly string[]): ReadReply {
+  const { mistakes, warnings } = checkLoneLinks(lab, sitePages);
+  const [first, ...others] = mistakes;
+  if (first) return { mistake: { ...first, ...(others.length > 0 && { others }) } };
+  return { lab: { ...lab, file: { ...lab.file, warnings: [...lab.file.warnings, ...warnings] } } };
 }
 
 /** The card shows plain text, and only the start of a step, whose whole text is on the page. */

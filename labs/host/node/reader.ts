@@ -10,14 +10,26 @@ import { formatError, readLabBytes } from './read-markdown.ts';
 
 export { URL_LENGTH_MAX } from '../protocol/compressed-text.ts';
 export { encodeLabFile } from '../protocol/lab-file-link.ts';
+export * from '../protocol/page-links.ts';
+export { explainWrongLink, findLine } from '../markdown/check-links.ts';
 export { isMarkdownPath } from './read-markdown.ts';
 
-/** Returns an error message if the file can't be read or has a mistake. */
-export function readLab(path: string): LabDocument | string {
+/**
+ * Returns an error message if the file can't be read or has a mistake.
+ *
+ * @param sitePages If given, a path's links are checked against them.
+ */
+export function readLab(path: string, sitePages?: readonly string[]): LabDocument | string {
   try {
-    const reply = readDocument({ name: parse(path).name, bytes: readLabBytes(path) });
+    const reply = readDocument({
+      name: parse(path).name,
+      bytes: readLabBytes(path),
+      ...(sitePages && { sitePages }),
+    });
     if ('lab' in reply) return reply.lab;
-    return formatError(path, new LabFileError(reply.mistake.line, reply.mistake.message));
+    const { line, message, others = [] } = reply.mistake;
+    const rest = others.map((other) => new LabFileError(other.line, other.message));
+    return formatError(path, new LabFileError(line, message, '', rest));
   } catch (error) {
     return formatError(path, error);
   }

@@ -18,13 +18,18 @@ export interface LabSource {
 }
 
 /** `bytes` are a file as it was saved, in whatever encoding. */
-export type ReadRequest = LabSource | { readonly name: string; readonly bytes: Uint8Array };
+export type ReadRequest = (LabSource | { readonly name: string; readonly bytes: Uint8Array }) & {
+  /** The paths of the site's pages, if a path's links are to be checked. */
+  readonly sitePages?: readonly string[];
+};
 
 export interface LabDocument extends PageText {
   /** Complete, and with its line endings and invisible characters corrected. */
   readonly source: Required<LabSource>;
   readonly file: MarkdownLab;
   readonly words: LessonText;
+  /** False for a page of text or a path. */
+  readonly isLab: boolean;
 }
 
 /** Why a file can't be read. The message has `code` in backticks. */

@@ -53,7 +53,7 @@ export function isAnythingPending(lab: ObservedLab): boolean {
   const { kernel } = session.cluster;
   try {
     return (
-      // An incident's customers keep sending requests, and the outage's length is part of its score.
+      // An incident's customers keep sending requests, and its score counts the outage.
       session.incident !== undefined ||
       steps.some(({ isWaiting }) => isWaiting) ||
       backOffs.isUnsettled(kernel.nowUs) ||

@@ -56,7 +56,7 @@ export const features: readonly Feature[] = [
   { folders: ['site/print'], specs: ['essentials'], pages: ['/print/'] },
   {
     folders: ['progress'],
-    specs: ['incident', 'paths', 'practice', 'progress', 'team-labs'],
+    specs: ['incident', 'paths', 'practice', 'progress', 'team-labs', 'team-path'],
     pages: ['/paths/on-call/', '/progress/'],
   },
   {
@@ -130,9 +130,9 @@ export const features: readonly Feature[] = [
   },
   { folders: ['lab/manifests'], specs: ['manifests'], pages: ['/your-manifests/'] },
   {
-    folders: ['document/markdown'],
-    specs: ['create', 'markdown-lab', 'team-labs'],
-    pages: ['/lab/'],
+    folders: ['document/markdown', 'document/text-page'],
+    specs: ['create', 'markdown-lab', 'team-labs', 'team-path'],
+    pages: ['/lab/', '/page/'],
   },
   { folders: ['lab/narration'], specs: ['every-control', 'lab', 'why'] },
   {

@@ -1,7 +1,9 @@
 import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
+import type { Scene } from '../../../labs/host/protocol/protocol.ts';
 import TopologyStage from '../../lab/diagram/TopologyStage.tsx';
 import LabStatus from '../../lab/narration/LabStatus.tsx';
 import Workspace, { type WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
+import { isHelpOff } from '../../progress/practice/page-run.ts';
 import { isStatusCovered } from '../picture/status-cover.ts';
 
 /** The workspace of a Markdown incident, which hides the live status until it's asked for. */
@@ -21,11 +23,25 @@ export default function IncidentView(props: WorkspaceProps) {
   const label = (
     <p class="q-md-topology">
       <strong>Topology only</strong>
-      <button type="button" onClick={() => (isRevealed.value = true)}>
-        Show live status
-      </button>
+      {!isHelpOff.value && (
+        <button type="button" onClick={() => (isRevealed.value = true)}>
+          Show live status
+        </button>
+      )}
     </p>
   );
-  const stage = <TopologyStage scene={hasScene.value ? session.scene.peek() : undefined} />;
+  const scene = hasScene.value ? session.scene.peek() : undefined;
+  const isEtcd = session.words.profile === 'etcd';
+  const stage = isEtcd ? <EtcdMembers scene={scene} /> : <TopologyStage scene={scene} />;
   return <Workspace {...props} cover={{ label, stage, status: <LabStatus session={session} /> }} />;
+}
+
+/** etcd by itself is drawn as a ring, which has no form without status. */
+function EtcdMembers({ scene }: { scene: Scene | undefined }) {
+  const names = scene?.machines.filter(({ role }) => role === 'etcd').map(({ name }) => name);
+  return (
+    <div class="q-view-stage q-md-members" id="q-view-stage">
+      {names && <p>An etcd cluster without Kubernetes, on {names.join(', ')}.</p>}
+    </div>
+  );
 }

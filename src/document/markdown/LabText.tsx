@@ -3,6 +3,8 @@ import { h, type ComponentChild } from 'preact';
 import type { TextNode } from '../../../labs/host/protocol/lab-file.ts';
 import { NameFinder, type Vocabulary } from '../../chapter/names/find-names.ts';
 import { showName, showProse } from '../../chapter/names/show-names.ts';
+import type { PathItem } from '../../progress/path/path-item.ts';
+import { PathEntry } from '../../progress/path/PathParts.tsx';
 import CommandBlock from './CommandBlock.tsx';
 import FilledValues from './FilledValues.tsx';
 import { findPublishedUrl, isExternalLink } from './lab-urls.ts';
@@ -14,6 +16,8 @@ type Urls = PublishedLab['urls'];
 interface Props {
   nodes: readonly TextNode[];
   urls?: Urls;
+  /** The list items that are a path's. */
+  pathItems?: ReadonlyMap<TextNode, PathItem>;
   /** Marks the names that point at the diagram. */
   vocabulary?: Vocabulary | undefined;
 }
@@ -52,6 +56,9 @@ function show(node: TextNode, props: Props, finder: NameFinder): ComponentChild 
   const children = showChildren(node, props, finder);
   switch (node.kind) {
     case 'element': {
+      const item = props.pathItems?.get(node);
+      if (item) return <PathEntry item={item}>{children}</PathEntry>;
+
       const { anchor, start, tag } = node;
       const id = anchor && ANCHOR_PREFIX + anchor;
       // A table scrolls sideways, so the keyboard must be able to reach it.

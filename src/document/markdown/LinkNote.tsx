@@ -7,10 +7,22 @@ export const FROM_LINK = 'This lab came from a link and isn’t part of the cour
 export default function LinkNote({ lab }: { lab: LabDocument }) {
   const actions = <FileActions source={lab.source} />;
   return (
-    <aside class="q-md-note not-content" aria-label="About this lab">
+    <aside
+      class="q-md-note not-content"
+      aria-label={lab.isLab ? 'About this lab' : 'About this page'}
+    >
       <p>
-        <strong>{FROM_LINK}</strong> Check its commands before you use them outside the simulated
-        cluster.
+        {lab.isLab ? (
+          <>
+            <strong>{FROM_LINK}</strong> Check its commands before you use them outside the
+            simulated cluster.
+          </>
+        ) : (
+          <>
+            <strong>This page came from a link and isn’t part of the course.</strong> Keep the link
+            to come back to it.
+          </>
+        )}
       </p>
       {lab.file.isIncident ? (
         <details>

@@ -1,20 +1,11 @@
 import { useSignal } from '@preact/signals';
-import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
 import { linkTo } from '../../link-to.ts';
-import CodeText from '../../ui/CodeText.tsx';
-import FileActions from './FileActions.tsx';
 import { linkToLab } from './lab-urls.ts';
+import LinkProblem, { type LinkProblemProps } from './LinkProblem.tsx';
 import { listSavedFiles, removeSavedLab, type SavedFile } from './saved-files.ts';
 
-interface Props {
-  /** Why the link can't be opened. Undefined if the URL has no lab. */
-  problem: string | undefined;
-  /** The file, if the link is intact but the file has a mistake. */
-  source: LabSource | undefined;
-}
-
 /** What the page shows instead of a lab: any problem, and the labs saved in this browser. */
-export default function NoLab({ problem, source }: Props) {
+export default function NoLab(props: LinkProblemProps) {
   const files = useSignal(listSavedFiles());
   const remove = (lab: string, { title }: SavedFile): void => {
     if (!confirm(`Remove “${title}” and everything that you did in it?`)) return;
@@ -23,14 +14,7 @@ export default function NoLab({ problem, source }: Props) {
   };
   return (
     <>
-      {problem !== undefined && (
-        <div class="q-md-note is-problem not-content">
-          <p role="alert">
-            <CodeText text={problem} />
-          </p>
-          {source && <FileActions source={source} />}
-        </div>
-      )}
+      <LinkProblem {...props} />
       <p>
         A lab can be a Markdown file, and a link to this page can carry the whole file.{' '}
         <a href={linkTo('/create/')}>Create a lab</a> from one of your runbooks or outages.

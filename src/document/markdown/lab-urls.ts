@@ -11,8 +11,8 @@ export function fileFromUrl(): string | undefined {
 }
 
 /** The absolute link to a lab, however long. Compare it with `URL_LENGTH_MAX` before sharing it. */
-export async function linkToLab(source: LabSource): Promise<string> {
-  return `${location.origin}${linkTo('/lab/')}#md=${await encodeLabFile(source)}`;
+export async function linkToLab(source: LabSource, route = 'lab'): Promise<string> {
+  return `${location.origin}${linkTo(`/${route}/`)}#md=${await encodeLabFile(source)}`;
 }
 
 /** Where the site publishes a file that the lab refers to. Only these are loaded as images. */

@@ -16,6 +16,7 @@ import { FROM_LINK } from './LinkNote.tsx';
 import { outlineSections } from './outline-sections.ts';
 import type { PublishedLab } from './published-lab.ts';
 import { saveFile } from './saved-files.ts';
+import { findSiteLinks } from './site-links.ts';
 import { isStatusCovered } from '../picture/status-cover.ts';
 import { markSavedCommands } from '../run/mark-saved-commands.ts';
 
@@ -23,6 +24,8 @@ export interface ShowOptions {
   /** Shown above the text. */
   readonly note?: ComponentChild;
   readonly published?: PublishedLab;
+  /** Part of an on-call check. It isn't listed among the saved labs, where it would have hints. */
+  readonly isTicket?: boolean;
   readonly onOpen?: (session: LabSession) => void;
 }
 
@@ -30,7 +33,7 @@ export interface ShowOptions {
 export async function showLab(
   lab: LabDocument,
   container: HTMLElement,
-  { note, onOpen, published }: ShowOptions = {},
+  { isTicket, note, onOpen, published }: ShowOptions = {},
 ): Promise<void> {
   const { body, debrief, file, source } = lab;
   const words = { ...lab.words, ...(published && { progressId: published.id }) };
@@ -47,12 +50,13 @@ export async function showLab(
     : { isEtcdOnly: words.profile === 'etcd', workloads };
   pageNames.vocabulary = vocabulary;
 
+  const urls = published?.urls ?? (await findSiteLinks(lab));
   const isDone = signal(false);
   const Text = (): ComponentChild => [
     note,
     h(LabText, {
       nodes: isDone.value ? [...body, ...debrief] : body,
-      urls: published?.urls,
+      urls,
       vocabulary,
     }),
   ];
@@ -74,7 +78,7 @@ export async function showLab(
     const createView = (props: WorkspaceProps): ComponentChild =>
       createDocumentWorkspace(props, incident?.default);
     const session = mountLab(place, host, words, createView, file);
-    keepFile(session, lab, published);
+    if (!isTicket) keepFile(session, lab, published);
     session.steps.subscribe((steps) => {
       isDone.value = steps.length > 0 && steps.every(({ state }) => state === 'passed');
     });

@@ -1,5 +1,5 @@
 /* Connects an incident's page to the on-call check that its `?check=` names. */
-import { computed, effect, signal } from '@preact/signals';
+import { effect } from '@preact/signals';
 import { causeNumberOf } from '../../../labs/host/protocol/attempt.ts';
 import { countHints, readHelp } from '../attempts.ts';
 import type { IncidentPlay } from '../incident-play.ts';
@@ -9,19 +9,8 @@ import { linkTo } from '../../link-to.ts';
 import { pointFrameAt } from '../../progress/next-step/NextStep.tsx';
 import { pathOfCheck } from '../../progress/practice/check-link.ts';
 import { recordOutcome, type Observation } from '../../progress/practice/record-outcome.ts';
-import {
-  checkOf,
-  formatFix,
-  maybeSaveClock,
-  readRun,
-  type Run,
-} from '../../progress/practice/on-call-run.ts';
-
-/** Undefined outside a check. */
-export const pageRun = signal<Run | undefined>(undefined);
-/** Unlike `pageRun`, these don't change every second. */
-export const pageCheck = computed(() => pageRun.value && checkOf(pageRun.value));
-export const isHelpOff = computed(() => pageRun.value?.isEnded === false);
+import { formatFix } from '../../progress/practice/on-call-run.ts';
+import { joinCheck, pageRun, updatePageRun } from '../../progress/practice/page-run.ts';
 
 export function followIncident(check: string, session: LabSession, play: IncidentPlay): void {
   const {
@@ -29,16 +18,11 @@ export function followIncident(check: string, session: LabSession, play: Inciden
     incident: { id },
   } = play;
   const href = linkTo(pathOfCheck(check));
-  const tick = (): void => {
-    maybeSaveClock(Date.now());
-    pageRun.value = readRun(check, Date.now());
-    const outcome = pageRun.peek()?.outcomes.find((one) => one.id === id);
+  if (!joinCheck(check)) return;
+  effect(() => {
+    const outcome = pageRun.value?.outcomes.find((one) => one.id === id);
     play.timing.value = outcome && formatFix(outcome);
-  };
-  tick();
-  // Someone was sent the incident's URL instead of the check's.
-  if (pageRun.peek() === undefined) return location.replace(href);
-  setInterval(tick, 1_000);
+  });
   pointFrameAt(href, 'Back to the check');
   document.querySelector('.q-frame-onward')!.textContent = 'All tickets';
   document.querySelector('.page-title .about')!.textContent =
@@ -64,6 +48,6 @@ export function followIncident(check: string, session: LabSession, play: Inciden
     };
     recordOutcome(check, id, observation, Date.now());
     previous = timeline;
-    if (observation.isResolved) tick();
+    if (observation.isResolved) updatePageRun(check);
   });
 }

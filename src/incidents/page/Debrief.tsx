@@ -8,7 +8,7 @@ import type { LabSession } from '../../lab/session/lab-session.ts';
 import { linkTo } from '../../link-to.ts';
 import NextStep, { NextStepCard } from '../../progress/next-step/NextStep.tsx';
 import { pathOfCheck } from '../../progress/practice/check-link.ts';
-import { isHelpOff, pageCheck } from '../on-call/follow-incident.ts';
+import { isHelpOff, pageCheck } from '../../progress/practice/page-run.ts';
 import CodeText from '../../ui/CodeText.tsx';
 import CopyButton from '../../ui/CopyButton.tsx';
 import { asOwnCommands, reviewOutgoing } from '../../ui/review/review-outgoing.ts';

@@ -2,7 +2,7 @@ import { startNewAttempt } from '../attempt-url.ts';
 import type { IncidentPlay } from '../incident-play.ts';
 import { pageUrl } from '../../ui/embedding.ts';
 import type { WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
-import { pageCheck } from '../on-call/follow-incident.ts';
+import { pageCheck } from '../../progress/practice/page-run.ts';
 import CopyButton from '../../ui/CopyButton.tsx';
 import Debrief from './Debrief.tsx';
 import Hints from './Hints.tsx';

@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks';
 import { HINT_COUNT } from '../../../labs/host/protocol/incident-result.ts';
 import CodeText from '../../ui/CodeText.tsx';
-import { isHelpOff } from '../on-call/follow-incident.ts';
+import { isHelpOff } from '../../progress/practice/page-run.ts';
 import type { GuideProps } from './Guide.tsx';
 import { showGuideSection, showLiveStatus } from './guide-navigation.ts';
 import Dialog from '../../ui/Dialog.tsx';

@@ -27,7 +27,7 @@ import ViewTabs from '../../lab/workspace/ViewTabs.tsx';
 import WaitBar from '../../lab/workspace/WaitBar.tsx';
 import type { WorkspaceProps } from '../../lab/workspace/Workspace.tsx';
 import Assumes from '../../progress/next-step/Assumes.tsx';
-import { isHelpOff } from '../on-call/follow-incident.ts';
+import { isHelpOff } from '../../progress/practice/page-run.ts';
 import Guide from './Guide.tsx';
 import { isTicketShown, showLiveStatus } from './guide-navigation.ts';
 import IncidentCard from './IncidentCard.tsx';

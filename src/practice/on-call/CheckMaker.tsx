@@ -4,17 +4,30 @@ import { DIFFICULTY_LABELS } from '../../curriculum/incidents/cluster-text.ts';
 import { linkTo } from '../../link-to.ts';
 import type { Course, CourseIncident } from '../../progress/course.ts';
 import Assumes from '../../progress/next-step/Assumes.tsx';
-import { makeCheck, pathOfCheck } from '../../progress/practice/check-link.ts';
+import { isMarkdownIncident, makeCheck, pathOfCheck } from '../../progress/practice/check-link.ts';
 import LinkField from './LinkField.tsx';
 import PastChecks from './PastChecks.tsx';
 import { LIMIT_MINUTES } from '../../progress/practice/on-call-run.ts';
 
-/** Two easy incidents and a medium one fit the time for someone new to on-call. */
+/** Two easy incidents, and a medium one or the team's own, fit the time for a newcomer. */
 function pickIncidents({ incidents }: Course): CourseIncident[] {
   const mixed = shuffle(incidents, String(Math.random()));
+  const [own] = mixed.filter(({ id }) => isMarkdownIncident(id));
   const take = (level: string, count: number): CourseIncident[] =>
     mixed.filter(({ difficulty }) => difficulty === level).slice(0, count);
-  return [...take('easy', 2), ...take('medium', 1)];
+  return [...take('easy', 2), ...(own ? [own] : take('medium', 1))];
+}
+
+function groupIncidents({ incidents }: Course): [label: string, members: CourseIncident[]][] {
+  const labelOf = ({ difficulty, id }: CourseIncident): string =>
+    isMarkdownIncident(id) ? 'Your team’s' : DIFFICULTY_LABELS[difficulty];
+  const labels = [...new Set(incidents.map(labelOf))];
+  return labels.map((label) => [label, incidents.filter((one) => labelOf(one) === label)]);
+}
+
+function describeIncident({ difficulty, id }: CourseIncident): string {
+  if (isMarkdownIncident(id)) return 'your team’s';
+  return id.startsWith('team/') ? `your team’s, ${difficulty}` : difficulty;
 }
 
 export default function CheckMaker({ course }: { course: Course }) {
@@ -41,20 +54,17 @@ export default function CheckMaker({ course }: { course: Course }) {
             value={incident.id}
             onChange={({ currentTarget }) => choose(at, currentTarget.value)}
           >
-            {Object.entries(DIFFICULTY_LABELS).map(([level, label]) => (
-              <optgroup key={level} label={label}>
-                {course.incidents
-                  .filter(({ difficulty }) => difficulty === level)
-                  .map((one) => (
-                    <option
-                      key={one.id}
-                      value={one.id}
-                      disabled={one !== incident && chosen.includes(one)}
-                    >
-                      {one.title} ({one.id.startsWith('team/') && 'your team’s, '}
-                      {level})
-                    </option>
-                  ))}
+            {groupIncidents(course).map(([label, incidents]) => (
+              <optgroup key={label} label={label}>
+                {incidents.map((one) => (
+                  <option
+                    key={one.id}
+                    value={one.id}
+                    disabled={one !== incident && chosen.includes(one)}
+                  >
+                    {one.title} ({describeIncident(one)})
+                  </option>
+                ))}
               </optgroup>
             ))}
           </select>

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import Text from '../widgets/Text.tsx';
+import { isMarkdownIncident } from '../../progress/practice/check-link.ts';
 import { COMMANDS_MAX } from '../../progress/practice/record-outcome.ts';
 import {
   countFixed,
@@ -64,12 +65,13 @@ function describeUnfixed({ cause, isLeftDown }: Outcome): string {
 function listFacts(outcome: Outcome, isOwn: boolean): Record<string, string> {
   const { attempt, cause, downtime, failedChecks, id, wasSeen } = outcome;
   const help = describeHelp(outcome);
+  const isMeasured = cause !== undefined && !isMarkdownIncident(id);
   return {
     Result: formatFix(outcome) ?? describeUnfixed(outcome),
     ...(help && { Help: help }),
     ...(wasSeen && { Practice: 'Had resolved this cause before' }),
-    ...(cause && (isFixed(outcome) || !isOwn) && { Cause: cause }),
-    ...(cause && {
+    ...(isMeasured && (isFixed(outcome) || !isOwn) && { Cause: cause }),
+    ...(isMeasured && {
       'Downtime caused': `${downtime.customers} s for customers, ${downtime.api} s for the API`,
       'Failed fix checks': String(failedChecks),
     }),

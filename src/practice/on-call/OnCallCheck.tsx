@@ -12,7 +12,8 @@ import { Briefing, Tickets } from './Tickets.tsx';
 import { useLoaded } from '../../ui/use-loaded.ts';
 
 /** The URL decides: someone's result, a check to take, or the form that makes one. */
-export default function OnCallCheck({ course }: { course: Course }) {
+export default function OnCallCheck({ course: built }: { course: Course }) {
+  const course = { ...built, incidents: [...(built.markdownIncidents ?? []), ...built.incidents] };
   const [fragment, setFragment] = useState(location.hash);
   useEffect(() => {
     addEventListener('hashchange', () => {

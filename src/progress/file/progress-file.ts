@@ -19,6 +19,7 @@ const TYPE = 'quorate-progress';
 const FORMAT = 1;
 export const FILE_MAX_BYTES = 1_000_000;
 const QUOTED_MAX_CHARACTERS = 60;
+const NAME_MAX_CHARACTERS = 80;
 
 const FOREIGN = 'This isn’t a Quorate progress file. Choose one saved with “Export progress”.';
 const LAB_FILE =
@@ -26,8 +27,22 @@ const LAB_FILE =
   ' then “Open a file”.';
 const RETRY = 'Export it again.';
 
-export function formatProgressFile(progress: Progress, exported: string): string {
-  const file = { type: TYPE, format: FORMAT, exported, ...checksumsOf(progress), ...progress };
+export interface ProgressExport {
+  readonly progress: Progress;
+  readonly exported: string | undefined;
+  /** The reader's name, if they exported the file from a path. */
+  readonly name: string | undefined;
+}
+
+export function formatProgressFile(progress: Progress, exported: string, name?: string): string {
+  const file = {
+    type: TYPE,
+    format: FORMAT,
+    exported,
+    name,
+    ...checksumsOf(progress),
+    ...progress,
+  };
   // Pure ASCII survives an editor or mail client that assumes a legacy encoding.
   return `${JSON.stringify(file, undefined, 2)}\n`.replace(
     /[\u007f-\uffff]/g,
@@ -37,6 +52,11 @@ export function formatProgressFile(progress: Progress, exported: string): string
 
 /** Throws a ProgressError unless the whole file is valid. */
 export async function readProgressFile(file: Blob): Promise<Progress> {
+  return (await readExport(file)).progress;
+}
+
+/** Like `readProgressFile`, with what the file says about itself. */
+export async function readExport(file: Blob): Promise<ProgressExport> {
   if (file.size > FILE_MAX_BYTES) {
     throw new ProgressError('The file is too large. A progress file can be at most 1 MB.');
   }
@@ -50,7 +70,12 @@ export async function readProgressFile(file: Blob): Promise<Progress> {
   if (decoded === 'unknown-encoding') {
     throw new ProgressError(`The file isn’t valid UTF-8 or UTF-16 text. ${RETRY}`);
   }
-  return checkFile(parseJson(decoded.text.trim()));
+  const json = parseJson(decoded.text.trim());
+  const progress = checkFile(json);
+  const { exported, name } = json as Record<string, unknown>;
+  const isDate = typeof exported === 'string' && /^\d{4}-\d\d-\d\d$/.test(exported);
+  const shown = typeof name === 'string' ? name.trim().slice(0, NAME_MAX_CHARACTERS) : '';
+  return { progress, exported: isDate ? exported : undefined, name: shown || undefined };
 }
 
 function parseJson(text: string): unknown {

@@ -15,8 +15,15 @@ export interface TransferOutcome {
   readonly text: string;
 }
 
-/** Resolves to undefined if the reader cancels. */
-export async function exportFile(base: string): Promise<TransferOutcome | undefined> {
+/**
+ * Resolves to undefined if the reader cancels.
+ *
+ * @param name The reader's, for whoever they send the file to.
+ */
+export async function exportFile(
+  base: string,
+  name?: string,
+): Promise<TransferOutcome | undefined> {
   try {
     const exported = exportProgress(base);
     const texts = listProgressTexts(exported.progress);
@@ -25,8 +32,10 @@ export async function exportFile(base: string): Promise<TransferOutcome | undefi
 
     const now = new Date();
     const day = new Date(+now - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
-    const text = formatProgressFile(exported.progress, day);
-    const file = new File([text], `quorate-progress-${day}.json`, { type: 'application/json' });
+    const text = formatProgressFile(exported.progress, day, name);
+    const words = name?.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+    const stem = ['quorate-progress', ...words, day].join('-');
+    const file = new File([text], `${stem}.json`, { type: 'application/json' });
     download(file);
     return succeed(describeExport(exported, file), exported.skipped);
   } catch (error) {

@@ -57,6 +57,12 @@ export function pathOfCheck(check: string): string {
   return `/on-call-check/?attempts=${check}`;
 }
 
+/** One that `--labs` has published. It has a single cause, and nothing measures its downtime. */
+export function isMarkdownIncident(id: string): boolean {
+  return id.startsWith('labs/');
+}
+
 export function pathOfAssignment(check: string, { attempt, id }: Assignment): string {
+  if (isMarkdownIncident(id)) return `/${id}/?check=${check}`;
   return `/incidents/${id}/?attempt=${attempt}&check=${check}`;
 }

@@ -1,7 +1,8 @@
+import './check-clock.css';
 import { linkTo } from '../../link-to.ts';
-import { pathOfCheck } from '../../progress/practice/check-link.ts';
-import { pageRun } from './follow-incident.ts';
-import { checkOf, formatClock, LIMIT_MS } from '../../progress/practice/on-call-run.ts';
+import { pathOfCheck } from './check-link.ts';
+import { pageRun } from './page-run.ts';
+import { checkOf, formatClock, LIMIT_MS } from './on-call-run.ts';
 import { useAnnounced } from '../../ui/use-announced.ts';
 
 /** On an incident's card: the time left, and the way back to the check. */

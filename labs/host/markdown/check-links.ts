@@ -1,0 +1,70 @@
+/* Finds the items of a path that lead nowhere, and suggests what they meant. */
+import { editDistance } from '../../shell/cobra.ts';
+import type { LabDocument, Warning } from '../protocol/lab-file.ts';
+import { findSiteUrl, isAbsoluteUrl, listPathEntries } from '../protocol/page-links.ts';
+
+const QUOTED_LENGTH_MAX = 100;
+/** What it costs to match only the end of a URL, as when its folder is wrong or missing. */
+const WRONG_FOLDER_EDITS = 1.5;
+
+export interface LinkFindings {
+  readonly mistakes: readonly Warning[];
+  readonly warnings: readonly Warning[];
+}
+
+/**
+ * For a file that travels by itself, in a link or an editor.
+ *
+ * @param pages The paths of the site's pages.
+ */
+export function checkLoneLinks(lab: LabDocument, pages: readonly string[]): LinkFindings {
+  const mistakes: Warning[] = [];
+  const warnings: Warning[] = [];
+  for (const { link } of listPathEntries(lab)) {
+    const { url } = link;
+    if (isAbsoluteUrl(url) || findSiteUrl(url, pages)) continue;
+
+    const line = findLine(lab, url);
+    const isOwnFile = !url.startsWith('/') || /^\/labs\/|\.md\b/.test(url);
+    if (isOwnFile) {
+      const message = `${quote(url)} leads somewhere only once you publish this file with \`--labs\`. To send this path as a link, put that lab's own link here.`;
+      warnings.push({ line, message });
+    } else {
+      mistakes.push({ line, message: explainWrongLink(url, pages) });
+    }
+  }
+  return { mistakes, warnings };
+}
+
+export function explainWrongLink(url: string, known: readonly string[]): string {
+  const written = simplify(url);
+  const distances = known.map((candidate) => {
+    const name = simplify(candidate);
+    const ending = editDistance(lastPartOf(written), lastPartOf(name)) + WRONG_FOLDER_EDITS;
+    return Math.min(editDistance(written, name), ending);
+  });
+  const nearest = known[distances.indexOf(Math.min(...distances))];
+  return `There is no page at ${quote(url)}.${nearest ? ` Did you mean \`${nearest}\`?` : ''}`;
+}
+
+export function findLine({ file }: LabDocument, url: string): number {
+  const lines = file.visibleText.split('\n');
+  // One URL may be the start of another.
+  const exact = lines.findIndex((text) => text.includes(`(${url})`));
+  return (exact === -1 ? lines.findIndex((text) => text.includes(url)) : exact) + 1 || 1;
+}
+
+function quote(url: string): string {
+  return `\`${url.slice(0, QUOTED_LENGTH_MAX).replaceAll(/[`\p{Cc}]/gu, '')}\``;
+}
+
+function simplify(url: string): string {
+  return url
+    .slice(0, QUOTED_LENGTH_MAX)
+    .toLowerCase()
+    .replaceAll(/[?#].*|^\/|\/(?=[?#]|$)/gs, '');
+}
+
+function lastPartOf(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}

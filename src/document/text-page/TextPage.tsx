@@ -1,0 +1,35 @@
+/* Draws a Markdown file that has nothing to run: a page of text, which may be a path. */
+import { render } from 'preact';
+import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
+import { PathFoot, PathSummary } from '../../progress/path/PathParts.tsx';
+import LabText from '../markdown/LabText.tsx';
+import type { PublishedLab } from '../markdown/published-lab.ts';
+import { findSiteLinks } from '../markdown/site-links.ts';
+import { findPathItems } from './path-items.ts';
+
+interface Options {
+  /** Those that `--labs` has resolved. */
+  readonly urls?: PublishedLab['urls'];
+  /** Leaves out the controls for sending and comparing progress. */
+  readonly isPreview?: boolean;
+}
+
+/** @returns Whether it's a path. Rejects if a download fails. */
+export async function showTextPage(
+  page: LabDocument,
+  container: HTMLElement,
+  { isPreview = false, urls: published }: Options = {},
+): Promise<boolean> {
+  const urls = published ?? (await findSiteLinks(page));
+  const items = await findPathItems(page, urls);
+  const isPath = items.size > 0;
+  render(
+    <>
+      {isPath && <PathSummary items={[...items.values()]} />}
+      <LabText nodes={page.body} urls={urls} pathItems={items} />
+      {isPath && !isPreview && <PathFoot />}
+    </>,
+    container,
+  );
+  return isPath;
+}

@@ -1,0 +1,79 @@
+/* Turns the links of a Markdown path into the items that src/progress/path/ shows. */
+import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
+import type { LabDocument, TextNode } from '../../../labs/host/protocol/lab-file.ts';
+import {
+  findSiteUrl,
+  listPathEntries,
+  toSitePath,
+  type Reference,
+} from '../../../labs/host/protocol/page-links.ts';
+import { linkTo } from '../../link-to.ts';
+import { outlineLab } from '../../progress/lab-outline.ts';
+import type { PathItem } from '../../progress/path/path-item.ts';
+import { loadSitePages, type SitePages } from '../../progress/path/site-pages.ts';
+import { findPublishedUrl, isExternalLink } from '../markdown/lab-urls.ts';
+import type { PublishedLab } from '../markdown/published-lab.ts';
+import { readLabFile } from '../markdown/read-lab-file.ts';
+
+const STATED_TIME = /\((?:about )?(\d{1,3}) ?(min(?:ute)?s?|h(?:ours?)?)\)/i;
+
+/** By the list item that each comes from. An item whose link leads nowhere is only text. */
+export async function findPathItems(
+  page: LabDocument,
+  urls: PublishedLab['urls'],
+): Promise<Map<TextNode, PathItem>> {
+  const entries = listPathEntries(page);
+  const pages = entries.length > 0 ? await loadSitePages() : {};
+  const items = new Map<TextNode, PathItem>();
+  for (const { item, link } of entries) {
+    const target = await findTarget(link, urls, pages);
+    if (target === undefined) continue;
+
+    const [, count, unit = ''] = STATED_TIME.exec(textOf(item)) ?? [];
+    const stated = count && { minutes: Number(count) * (/^h/i.test(unit) ? 60 : 1) };
+    // A bare URL is a poor title.
+    const label = textOf(link).trim();
+    const title = label === link.url || label === '' ? target.title : label;
+    items.set(item, { ...target, ...stated, title });
+  }
+  return items;
+}
+
+async function findTarget(
+  { url }: Reference,
+  urls: PublishedLab['urls'],
+  pages: SitePages,
+): Promise<PathItem | undefined> {
+  const published = findPublishedUrl(url, urls);
+  if (published === undefined && !isExternalLink(url)) return undefined;
+
+  const href = published ?? url;
+  const home = location.origin + linkTo('/');
+  const own = findSiteUrl(new URL(href, home).href, Object.keys(pages), home);
+  if (own === undefined) return { key: url, href, title: url };
+
+  const path = toSitePath(own)!;
+  const [, encoded] = /#md=([^&]*)/.exec(own) ?? [];
+  const carried = encoded === undefined ? undefined : await readCarried(encoded);
+  return { ...pages[path]!, key: path, href, ...carried };
+}
+
+/** A lab that travels in its link is known only by reading it. */
+async function readCarried(encoded: string): Promise<Partial<PathItem>> {
+  const source = await decodeLabFileLink(encoded);
+  const reply = typeof source === 'object' ? await readLabFile(source) : undefined;
+  if (reply === undefined || 'mistake' in reply) return { key: encoded };
+
+  const { file, words } = reply.lab;
+  return {
+    key: words.id,
+    title: words.title,
+    ...(words.steps.length > 0 && { labs: [outlineLab(words)] }),
+    ...(file.isIncident && { isIncident: true }),
+  };
+}
+
+function textOf(node: TextNode): string {
+  if (typeof node === 'string') return node;
+  return 'children' in node ? node.children.map(textOf).join('') : '';
+}

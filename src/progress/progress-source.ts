@@ -1,0 +1,26 @@
+/* Whose progress is being read: this browser's, or that in a colleague's file. */
+import { readResults, type IncidentResult } from './incident-results.ts';
+import { readEdition, readProgress } from './passed-steps.ts';
+import type { Progress } from './progress-data.ts';
+
+export interface ProgressSource {
+  readonly steps: (lab: string) => readonly string[];
+  readonly edition: (lab: string) => number;
+  readonly results: (incident: string) => readonly IncidentResult[];
+}
+
+export const ownProgress: ProgressSource = {
+  steps: readProgress,
+  edition: readEdition,
+  results: readResults,
+};
+
+export function sourceOf({ editions = {}, incidents, labs }: Progress): ProgressSource {
+  const find = <T>(values: Readonly<Record<string, T>>, name: string): T | undefined =>
+    Object.hasOwn(values, name) ? values[name] : undefined;
+  return {
+    steps: (lab) => find(labs, lab) ?? [],
+    edition: (lab) => find(editions, lab) ?? 1,
+    results: (incident) => find(incidents, incident) ?? [],
+  };
+}
