@@ -1,4 +1,4 @@
-/** The dev server keeps running while the sources are edited, so it can't remember what they said. */
+/** The dev server keeps running while the sources are edited, so it must read them again. */
 export const isDevServer = import.meta.env?.MODE === 'development';
 
 /**

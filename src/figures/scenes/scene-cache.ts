@@ -10,6 +10,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import type { StepScene } from '../../../labs/host/protocol/step-scene.ts';
+import { isDevServer } from '../../curriculum/once-per-build.ts';
 import { teamFolder } from '../../curriculum/team-folder.ts';
 import { formatEntry, readEntries, readText } from './hash-file.ts';
 import { parseScenes, type Scenes } from './scene-file.ts';
@@ -24,9 +25,6 @@ interface CacheFile<T> {
   readonly hash: string;
   readonly scenes: readonly (readonly [name: string, scene: T])[];
 }
-
-/** The dev server keeps running while the sources are edited, so it can't remember their hashes. */
-export const isDevServer = import.meta.env?.MODE === 'development';
 
 const hashes = new Map<string, string>();
 let simulator: { readonly hash: string; readonly atMs: number } | undefined;

@@ -2,7 +2,8 @@ import type { FigureRecording } from '../../../labs/host/protocol/figure.ts';
 import type { Scene, Story } from '../../../labs/host/protocol/protocol.ts';
 import { applyPatch } from '../../../labs/host/protocol/scene-patch.ts';
 import type { StepScene, TaskMoment } from '../../../labs/host/protocol/step-scene.ts';
-import { cacheHashOf, cacheScenes, isDevServer, readScenes } from './scene-cache.ts';
+import { isDevServer } from '../../curriculum/once-per-build.ts';
+import { cacheHashOf, cacheScenes, readScenes } from './scene-cache.ts';
 import type { Scenes } from './scene-file.ts';
 
 /** The key of the Inside views' examples. scene-cache.ts describes the others. */
