@@ -14,6 +14,8 @@ const node = setUp({ isSiteOnly });
 
 if (command.length > 0) {
   const flags = ['--disable-warning=ExperimentalWarning'];
+  // A build creates many short-lived objects, so a larger young generation saves collections.
+  if (command[1] === 'build') flags.push('--min-semi-space-size=64', '--max-semi-space-size=128');
   const child = spawn(node, [...flags, ...command], { stdio: 'inherit' });
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(signal, () => child.kill(signal));

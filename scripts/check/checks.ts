@@ -14,7 +14,7 @@ export interface Check {
 export type CheckResult = Check & NodeResult;
 
 /** Fewer garbage collections in tools that parse the whole project. */
-const LARGE_HEAP = ['--min-semi-space-size=64', '--max-semi-space-size=128'];
+export const LARGE_HEAP = ['--min-semi-space-size=64', '--max-semi-space-size=128'];
 
 export const hasTeam = ['pages', 'labs', 'incidents'].some((part) =>
   existsSync(`${teamFolder}/${part}`),

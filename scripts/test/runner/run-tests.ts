@@ -1,7 +1,7 @@
 // Builds the site if a test needs it, and runs the given Node and browser tests.
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { printFailures, runCheck, type Check } from '../../check/checks.ts';
+import { LARGE_HEAP, printFailures, runCheck, type Check } from '../../check/checks.ts';
 import { findWarnings } from '../../build/build-warnings.mjs';
 import { readPlaywrightFiles, readVitestFiles, type FileResult } from './file-results.ts';
 import { freePort } from './free-port.mjs';
@@ -35,6 +35,7 @@ export interface Outcome {
 }
 
 const FAILURE: Count = { passed: 0, failed: 1 };
+const BUILD = [...LARGE_HEAP, 'scripts/build/astro.mjs', 'build'];
 
 export async function runTests(run: TestRun): Promise<Outcome> {
   // For the runners' reports and the shards' files, which Vitest finds only inside the project.
@@ -105,7 +106,7 @@ class Runner {
   /** Runs beside the other Node tests, so it returns its output instead of printing it. */
   async #buildAndTestSite(files: string[], projects: readonly string[]): Promise<string> {
     const build = this.#run.shouldBuild
-      ? await this.#runPhase('build', ['scripts/build/astro.mjs', 'build'], { isCaptured: true })
+      ? await this.#runPhase('build', BUILD, { isCaptured: true })
       : { exitCode: 0, output: '' };
     if (this.#hasBailed) return '';
     if (build.exitCode !== 0) {
