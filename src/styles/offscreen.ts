@@ -4,11 +4,13 @@
  * A browser remembers a reader's place in pixels, which only works if every block above it has its
  * real height. So a link to a heading, Back and a reload each get the whole page laid out.
  */
-const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-const { dataset } = document.documentElement;
+function skipOffscreenBlocks(): void {
+  const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  const { dataset } = document.documentElement;
 
-if (arrival?.type === 'navigate' && location.hash === '') dataset['skipsOffscreen'] = '';
-// Unlike `hashchange`, this comes before the browser draws the new place.
-addEventListener('popstate', () => delete dataset['skipsOffscreen']);
+  if (arrival?.type === 'navigate' && location.hash === '') dataset['skipsOffscreen'] = '';
+  // Unlike `hashchange`, this comes before the browser draws the new place.
+  addEventListener('popstate', () => delete dataset['skipsOffscreen']);
+}
 
-export {};
+skipOffscreenBlocks();
