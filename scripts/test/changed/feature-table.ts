@@ -52,7 +52,11 @@ export const features: readonly Feature[] = [
   },
   { folders: ['landing'], specs: ['front-pages'], pages: ['/', '/start/'] },
   { folders: ['site/essay'], specs: ['essay', 'essentials', 'front-pages'], pages: ['/start/'] },
-  { folders: ['chapter/article'], specs: ['article'], pages: ['/stacked/read/', '/print/'] },
+  {
+    folders: ['chapter/article'],
+    specs: ['article', 'page-cost'],
+    pages: ['/stacked/read/', '/print/'],
+  },
   { folders: ['site/print'], specs: ['essentials'], pages: ['/print/'] },
   {
     folders: ['progress'],

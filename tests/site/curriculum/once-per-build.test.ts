@@ -1,14 +1,14 @@
 import { afterEach, expect, test, vi } from 'vitest';
 
-afterEach(() => void vi.unstubAllEnvs());
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.resetModules();
+});
 
 async function listReads(mode: string): Promise<string[]> {
   vi.stubEnv('MODE', mode);
-  // The query makes Vite evaluate the module again, in this mode.
-  const path = `../../../src/curriculum/once-per-build.ts?${mode}`;
-  const { oncePerBuild } = (await import(
-    path
-  )) as typeof import('../../../src/curriculum/once-per-build.ts');
+  vi.resetModules();
+  const { oncePerBuild } = await import('../../../src/curriculum/once-per-build.ts');
   const reads: string[] = [];
   const read = oncePerBuild((key: string) => {
     reads.push(key);
