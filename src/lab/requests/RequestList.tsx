@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { LabSession } from '../session/lab-session.ts';
 import { RequestFeed } from './request-feed.ts';
 import { matchesSearch } from './row-text.ts';
@@ -39,7 +39,8 @@ export default function RequestList({ session }: Props) {
   const rows = feed.rows.value.filter(
     (row) => (only === undefined || row.inputs.includes(only)) && matchesSearch(row, text.value),
   );
-  useEffect(() => {
+  // Any later, and a scroll event could find new rows below, as if the reader had scrolled up.
+  useLayoutEffect(() => {
     if (isAtEnd.current) list.current?.scrollTo({ top: list.current.scrollHeight });
   }, [rows.at(-1)?.id]);
   return (
