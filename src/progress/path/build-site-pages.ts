@@ -2,14 +2,11 @@
 import { getCollection } from 'astro:content';
 import { listIncidents } from '../../curriculum/incidents/catalogue.ts';
 import { currentSlugOf, mergedPages } from '../../curriculum/merged-pages.ts';
+import { oncePerBuild } from '../../curriculum/once-per-build.ts';
 import { outlineLabs } from '../chapter-labs.ts';
 import type { SitePage, SitePages } from './site-pages.ts';
 
-let listing: Promise<SitePages> | undefined;
-
-export function listCoursePages(): Promise<SitePages> {
-  return (listing ??= readPages());
-}
+export const listCoursePages = oncePerBuild(readPages);
 
 async function readPages(): Promise<SitePages> {
   const pages: Record<string, SitePage> = {};
