@@ -91,7 +91,7 @@ test('a lookup without one plain word fails the test, although its command exits
 });
 
 test('a check doesn’t pass because its lookup failed', async () => {
-  const body = ['## A', fence('sh', 'echo none >value'), fence('sh check', '! ls <v>')];
+  const body = ['## A', fence('sh', 'echo none >value'), fence('sh check', 'test <v> != broken')];
   expect(await listProblems(labWith({ '<v>': { lookup: 'cat value' } }, ...body))).toEqual([]);
 });
 
