@@ -8,6 +8,7 @@ function longLab(minutes: number, compare: NonNullable<Figure['compare']>): Work
     name: `ten commands in ${minutes} minutes: ${what}`,
     unit,
     reading,
+    pairsMax: 2,
   });
   const counted = { marginPercent: 5 };
   return {

@@ -9,8 +9,8 @@ import { measure, valueOf } from './measure.ts';
 import { measurePairs, type Side } from './pairs.ts';
 import { judgePairs, type Pair, type Verdict } from './verdict.ts';
 
-/** The runs of a workload's audit so far, which its figures share. */
-type Audits = Record<Side, Readings[]>;
+/** A workload's runs so far, which its figures share. */
+type Runs = Record<Side, Readings[]>;
 
 export function compare(workloads: Workload[], against: string, runs: number): Promise<Verdict[]> {
   const needsSite = workloads.some((workload) => workload.needsSite);
@@ -18,7 +18,7 @@ export function compare(workloads: Workload[], against: string, runs: number): P
     const verdicts: Verdict[] = [];
     let isBuilt: boolean | undefined;
     for (const workload of workloads) {
-      const audits: Audits = { ours: [], theirs: [] };
+      const taken: Runs = { ours: [], theirs: [] };
       for (const figure of workload.figures) {
         try {
           if (workload.needsSite && !(isBuilt ??= buildSite(root))) {
@@ -26,7 +26,7 @@ export function compare(workloads: Workload[], against: string, runs: number): P
           }
           const sample = workload.inChromium ? inChromium : inNode;
           const pairs = Math.min(runs, figure.pairsMax ?? runs);
-          verdicts.push(await sample(workload, figure, checkout, pairs, audits));
+          verdicts.push(await sample(workload, figure, checkout, pairs, taken));
         } catch (error) {
           verdicts.push({ id: figure.id, status: 'failed', note: (error as Error).message });
         }
@@ -36,10 +36,25 @@ export function compare(workloads: Workload[], against: string, runs: number): P
   });
 }
 
-async function inNode(workload: Workload, figure: Figure, checkout: string, runs: number) {
+function inNode(workload: Workload, figure: Figure, checkout: string, runs: number, taken: Runs) {
   // Both sides load through the same module hook, so that they differ only in their code.
-  const sample = (side: Side): number =>
-    valueOf(figure, measure(workload, { checkout: side === 'ours' ? root : checkout }));
+  const run = (folder: string): Readings => measure(workload, { checkout: folder });
+  return fromSharedRuns(run, figure, checkout, runs, taken);
+}
+
+async function fromSharedRuns(
+  run: (checkout: string) => Readings | Promise<Readings>,
+  figure: Figure,
+  checkout: string,
+  runs: number,
+  taken: Runs,
+): Promise<Verdict> {
+  const used = { ours: 0, theirs: 0 };
+  const sample = async (side: Side): Promise<number> => {
+    const at = used[side]++;
+    taken[side][at] ??= await run(side === 'ours' ? root : checkout);
+    return valueOf(figure, taken[side][at]);
+  };
   return report(figure, await measurePairs(figure, runs, sample));
 }
 
@@ -49,18 +64,10 @@ async function inChromium(
   figure: Figure,
   checkout: string,
   runs: number,
-  audits: Audits,
+  taken: Runs,
 ): Promise<Verdict> {
   const how = workload.inChromium!;
-  if ('audit' in how) {
-    const used = { ours: 0, theirs: 0 };
-    const sample = async (side: Side): Promise<number> => {
-      const run = used[side]++;
-      audits[side][run] ??= await how.audit(side === 'ours' ? root : checkout);
-      return valueOf(figure, audits[side][run]);
-    };
-    return report(figure, await measurePairs(figure, runs, sample));
-  }
+  if ('audit' in how) return fromSharedRuns(how.audit, figure, checkout, runs, taken);
   const compareSites = async (sites: Record<Side, BrowserSite>): Promise<Verdict> => {
     if ('chapter' in how) return firstAnswer(figure, how.chapter, sites, runs);
     return report(figure, await measurePairs(figure, runs, (side) => how.sample(sites[side])));
