@@ -12,7 +12,6 @@ const FORMAT = 1;
 /** Unlike `deflate-raw`, it has a checksum, so a changed letter can't yield another rule. */
 const COMPRESSION = 'deflate';
 
-export const TOO_LONG = `A rule in a figure can have at most ${RULE_LENGTH_MAX.toLocaleString('en-US')} characters.`;
 const DAMAGED =
   'The edit in this link is damaged or too long, so it wasn’t applied. Ask the sender for a new link.';
 const NEWER =

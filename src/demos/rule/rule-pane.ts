@@ -12,7 +12,7 @@ import RuleCode, { formatProblem } from '../draw/RuleCode.tsx';
 import { findLinkedEdit } from '../linked-edit.ts';
 import type { LineError, RuleEditor } from './rule-editor.ts';
 import { RuleEdits } from './rule-edits.ts';
-import { readRuleLink, RULE_LENGTH_MAX, TOO_LONG } from './rule-link.ts';
+import { readRuleLink, RULE_LENGTH_MAX } from './rule-link.ts';
 
 /** What the pane needs of the figure's player. */
 export interface RuleRunner {
@@ -113,7 +113,11 @@ export class RulePane {
     const text = this.#text;
     if (text === undefined) return;
     if (text === this.#original) return this.#restore();
-    if (text.length > RULE_LENGTH_MAX) return this.#report({ message: TOO_LONG });
+    if (text.length > RULE_LENGTH_MAX) {
+      // The first use of a locale is slow, so this isn't done as the page loads.
+      const limit = RULE_LENGTH_MAX.toLocaleString('en-US');
+      return this.#report({ message: `A rule in a figure can have at most ${limit} characters.` });
+    }
     this.#edits.run(text);
     this.#editor?.showError(undefined);
     this.#runner.runEdit(text);
