@@ -199,3 +199,26 @@ function listContainmentFlaws(): string[] {
     ...resized.map((block) => `resized: ${nameOf(block)}`),
   ];
 }
+
+test('text that’s linked to or searched for stays on the screen', async ({ page }) => {
+  const words = 'Use the summary to work';
+  const isStillShown = async (): Promise<void> => {
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 20; frame++) await new Promise(requestAnimationFrame);
+    });
+    await expect(page.getByText(words)).toBeInViewport();
+  };
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto(`/start/#:~:text=${encodeURIComponent(words)}`);
+  await expect(page.locator('html')).not.toHaveAttribute('data-skips-offscreen');
+  await isStillShown();
+
+  await page.goto('/glossary/');
+  await page.goto('/start/');
+  await page.evaluate((text) => {
+    // Headless Chromium has no find bar, which takes the focus.
+    dispatchEvent(new Event('blur'));
+    (window as unknown as { find(text: string): boolean }).find(text);
+  }, words);
+  await isStillShown();
+});
