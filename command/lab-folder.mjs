@@ -24,7 +24,8 @@ const MDX_REFUSAL =
  * @returns {LabFolder} the labs in the order of their paths
  * @throws with a line for each file that can't be published
  */
-export function readLabFolder(folder, { isMarkdownPath, readLab }, warn) {
+export function readLabFolder(folder, reader, warn) {
+  const { isMarkdownPath, readLab } = reader;
   if (!existsSync(folder)) throw new Error(`--labs ${folder}: There is no such directory.`);
   if (!statSync(folder).isDirectory()) {
     throw new Error(`--labs ${folder}: This is a file. Name the directory that holds your labs.`);
@@ -53,6 +54,7 @@ export function readLabFolder(folder, { isMarkdownPath, readLab }, warn) {
     return undefined;
   };
   const paths = listLabFiles(folder, '', isMarkdownPath, warn);
+  warnAboutReadme(folder, reader, warn);
   const mistakes = paths.flatMap((path) => add(path) ?? []);
   if (mistakes.length > 0) throw new Error(mistakes.join('\n'));
   if (labs.size > 0) return { folder, labs: [...labs.values()] };
@@ -86,6 +88,18 @@ function listLabFiles(folder, below, isMarkdownPath, warn) {
     warn(`${file}: warning: Skipped, because it doesn't lead to a file in ${folder}.`);
     return [];
   });
+}
+
+/** @param {string} folder @param {import('./reader.mjs').Reader} reader @param {Warn} warn */
+function warnAboutReadme(folder, { listPathEntries, readLab, toSitePath }, warn) {
+  const file = join(folder, 'README.md');
+  const readme = readLab(file);
+  if (typeof readme === 'string') return;
+  if (listPathEntries(readme).some(({ link }) => toSitePath(link.url))) {
+    warn(
+      `${file}: warning: Skipped, because it's the folder's README. To publish this path, rename it.`,
+    );
+  }
 }
 
 /**

@@ -31,6 +31,8 @@ export async function makeLink(
 ) {
   const lab = readLab(file, sitePages);
   if (typeof lab === 'string') throw new Error(lab);
+  const unlinked = (lab.unlinked ?? []).map(({ line, message }) => `${file}:${line}: ${message}`);
+  if (unlinked.length > 0) throw new Error(unlinked.join('\n'));
   for (const { line, message } of lab.file.warnings)
     console.warn(`${file}:${line}: warning: ${message}`);
   const link = `${site}${routeOf(lab)}/#md=${await encodeLabFile(lab.source)}`;

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // The package's CLI. It runs on Node 20 or later and has no dependencies.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -92,7 +92,10 @@ try {
 async function run(args) {
   // These parse their own arguments.
   if (args[0] === 'test') {
-    return runPacked('lab', ['--test', ...args.slice(1)], 'test:lab -- FILE.md');
+    await runPacked('lab', ['--test', ...args.slice(1)], 'test:lab -- FILE.md');
+    const folders = args.slice(1).filter((arg) => existsSync(arg) && statSync(arg).isDirectory());
+    if (!process.exitCode && args.includes('--strict')) await checkFolders(folders);
+    return undefined;
   }
   if (args[0] === 'drill') return runPacked('lab', ['--drill', ...args.slice(1)], 'drill');
   if (args[0] === 'adapt') {
@@ -113,6 +116,20 @@ async function run(args) {
     throw new UsageError(`quorate ${command} doesn't accept --${foreign}.`);
   if (command === 'link') return printLink(rest, values);
   return command === 'serve' ? serve(rest, values) : writeSite(rest, values);
+}
+
+/**
+ * Throws what `--labs` would, such as for a path's wrong link, which no lab's test can show.
+ * @param {string[]} folders @returns {Promise<void>}
+ */
+async function checkFolders(folders) {
+  const reader = await loadReader();
+  const ignore = () => undefined;
+  for (const name of folders) {
+    const folder = readLabFolder(name, reader, ignore);
+    const hasPath = folder.labs.some(({ document }) => reader.listPathEntries(document).length > 0);
+    if (hasPath) publishLabs(folder, { base: '/', pages: listSitePages() }, reader, ignore);
+  }
 }
 
 function parse(args) {
@@ -147,7 +164,7 @@ async function serve([extra], { host, port, settings, labs }) {
   const scope = host === '0.0.0.0' || host === '::' ? ' and on all network interfaces' : '';
   const lines = [
     `Serving Quorate at ${address}${scope}`,
-    ...pages.map(({ href }) => `  ${new URL(href, address)}`),
+    ...pages.map(({ href, kind }) => `  ${new URL(href, address)} (${kind})`),
     ...(labs === undefined ? [] : ['Restart this command after you edit a lab.']),
     'Press Ctrl+C to stop.',
   ];
@@ -165,7 +182,7 @@ async function writeSite([folder, extra], { base = '/', site, settings, labs }) 
   exportSite(files, folder);
   const address = `${place.site ?? ''}${place.base}`;
   console.log(`Exported ${files.size} files to ${folder}. Serve that directory at ${address}`);
-  for (const { href } of pages) console.log(`  ${place.site ?? ''}${href}`);
+  for (const { href, kind } of pages) console.log(`  ${place.site ?? ''}${href} (${kind})`);
 }
 
 /** @param {string[]} positionals @param {{site?: string}} values @returns {Promise<void>} */

@@ -101,7 +101,7 @@ function describeLab({ isRunningDraft, lab, reading, running, session, tab }: Wo
 
 /** Resolves to undefined if the draft has a mistake, or the author cancels. */
 async function reviewDraft(bench: Workbench): Promise<LabDocument | undefined> {
-  const lab = await bench.readFor('share it');
+  const lab = await bench.readForLink();
   if (lab === undefined) return undefined;
   const { text } = lab.source;
   const isTemplate = templates.some((template) => template.text === text);

@@ -134,6 +134,16 @@ export class Workbench {
     return undefined;
   }
 
+  /** Like `readFor`, but a link also can't carry a path whose items are files beside it. */
+  async readForLink(): Promise<LabDocument | undefined> {
+    const lab = await this.readFor('share it');
+    const [unlinked] = lab?.unlinked ?? [];
+    if (unlinked === undefined) return lab;
+    this.notice.value = `Fix line ${unlinked.line} before you share it.`;
+    this.goToLine(unlinked.line);
+    return undefined;
+  }
+
   goToLine(line: number): void {
     this.tab.value = 'write';
     // The editor can't take the focus until its tab is shown.

@@ -53,7 +53,7 @@ async function writeTheFile(page: Page): Promise<void> {
   await opened.expectPrompt();
   await opened.terminal('workstation').focus();
   await opened.run('touch a');
-  await expect(opened.lab).toContainText(/Done:|steps? done|[Cc]omplete/, { timeout: 30_000 });
+  await opened.expectDone(1, 30_000);
 }
 
 test('a colleague follows a published path, and the lead sees it', async ({ home, page }) => {
@@ -68,10 +68,12 @@ test('a colleague follows a published path, and the lead sees it', async ({ home
   await expect(summary).toContainText('0 of 4 done, with about 35 minutes left, plus 1 item');
   await expect(page.locator('[data-lab-text]')).toContainText(/no typing.*from the wiki/s);
   await expect(page.locator('.q-lab')).toHaveCount(0);
+  await summary.getByRole('link', { name: 'Overview' }).click();
+  await page.getByRole('link', { name: 'Back to your path: First week' }).last().click();
   await page.getByRole('checkbox', { name: 'Done: Overview' }).check();
   await summary.getByRole('link', { name: 'Our keys' }).click();
   await writeTheFile(page);
-  await page.goto(`${home}labs/week/`);
+  await page.locator('.q-frame-onward', { hasText: 'Back to your path' }).click();
   await expect(summary).toContainText(/2 of 4 done.*15 minutes left.*Next: Handbook/s);
 
   const name = '<img src=x onerror=alert(1)>';

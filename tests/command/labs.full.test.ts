@@ -186,3 +186,15 @@ test('MDX is refused with the reason, unless it’s only Markdown by another nam
   const code = fence('js', "import fs from 'node:fs';");
   expect(publish(makeFolder({ 'a.mdx': `${code}\n\n${step}` })).pages).toHaveLength(1);
 });
+
+test('a path isn’t dropped silently, from a folder or from its link', async () => {
+  const list = '1. [a](/start/)\n2. [b](drain.md)';
+  const install = `${list}\n\n${fence('sh', 'true')}`;
+  const folder = makeFolder({ 'README.md': list, 'a.md': install, 'b.md': list, 'drain.md': step });
+  expect(publish(folder).warnings).toEqual([
+    expect.stringMatching(/README\.md: warning: .*rename it/),
+    expect.stringMatching(/a\.md:1: warning: This list isn't a path/),
+  ]);
+  const link = makeLink(join(folder, 'b.md'), 'https://learn.example/', reader, ['/start/']);
+  await expect(link).rejects.toThrow(/b\.md:2: `drain\.md` leads somewhere only/);
+});

@@ -4,7 +4,11 @@ import { expect, test } from 'vitest';
 import { explainWrongLink } from '../../labs/host/markdown/check-links.ts';
 import { readDocument } from '../../labs/host/markdown/read-document.ts';
 import type { LabDocument, ReadRequest } from '../../labs/host/protocol/lab-file.ts';
-import { findSiteUrl, listPathEntries } from '../../labs/host/protocol/page-links.ts';
+import {
+  findSiteUrl,
+  findStatedMinutes,
+  listPathEntries,
+} from '../../labs/host/protocol/page-links.ts';
 import { fence, frontmatter } from '../markdown/lab-files.ts';
 
 const sitePages = ['/', '/start/', '/stacked/', '/stacked/read/', '/incidents/node-not-ready/'];
@@ -30,6 +34,7 @@ test.each([
   ['reference links', '- [a][x]\n\n[x]: /a/', ['/a/']],
   ['a list of mostly words', '- one\n- two\n- [a](/a/)', []],
   ['contents and contacts', '- [a](#a)\n- [b](mailto:b@team.example)', []],
+  ['further reading', '## See also\n\n- [a](/a/)\n\n## Day 2\n\n- [b](/b/)', ['/b/']],
   ['a link in a paragraph', 'Read [a](/a/).', []],
   ['a lab', `- [a](/a/)\n\n${fence('sh', 'true')}`, []],
   ['a lab without commands', `${frontmatter('cluster: stacked-1-2')}\n- [a](/a/)`, []],
@@ -67,6 +72,21 @@ test.each([
   ['drian.md', 'drain.md'],
 ])('for %s, it suggests %s', (url, nearest) => {
   expect(explainWrongLink(url, ['drain.md', ...sitePages])).toContain(`mean \`${nearest}\`?`);
+});
+
+test('a host name without a scheme isn’t taken for a page', () => {
+  expect(explainWrongLink('wiki.example/start', sitePages)).toContain('Put `https://` in front');
+});
+
+test.each([
+  ['Read (20 min).', 20],
+  ['(1.5 hours)', 90],
+  ['(1h 30m)', 90],
+  ['(10-15 minutes)', 15],
+  ['(2 members) (about 1 hour)', 60],
+  ['(2 members)', undefined],
+])('%s takes %s minutes', (text, minutes) => {
+  expect(findStatedMinutes(text)).toBe(minutes);
 });
 
 test('a path that travels by itself must link to pages that exist', () => {

@@ -81,6 +81,13 @@ test('a new file can be linked to and exported', () => {
 
   expect(quorate('new', 'path').stdout).toMatch(/^Created path\.md[^]*link path\.md/);
   expect(quorate('link', 'path.md').stdout).toContain('4321/page/#md=');
+  fs.mkdirSync(join(folder, 'strict'));
+  fs.writeFileSync(join(folder, 'strict/lab.md'), '---\ncluster: etcd-3\n---\n```sh\ntrue\n```');
+  fs.writeFileSync(join(folder, 'strict/path.md'), '- [a](lab.md)\n- [b](/strat/)');
+  expect(quorate('test', 'strict', '--strict')).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/path\.md:2: .*mean `\/start\/`/),
+  });
 
   fs.writeFileSync(join(folder, 'ours.json'), '{ "chapters": "Runbooks" }');
   const exported = quorate('export', 'out', '--labs=ours', '--base=/k8s', '--settings=ours.json');

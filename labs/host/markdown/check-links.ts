@@ -7,6 +7,8 @@ const QUOTED_LENGTH_MAX = 100;
 /** What it costs to match only the end of a URL, as when its folder is wrong or missing. */
 const WRONG_FOLDER_EDITS = 1.5;
 
+const HOST_NAME = /^(?:[\w-]+\.)+(?!md\b|markdown\b|mdx\b)[a-z]{2,}(?:[/:]|$)/i;
+
 export interface LinkFindings {
   readonly mistakes: readonly Warning[];
   readonly warnings: readonly Warning[];
@@ -25,7 +27,7 @@ export function checkLoneLinks(lab: LabDocument, pages: readonly string[]): Link
     if (isAbsoluteUrl(url) || findSiteUrl(url, pages)) continue;
 
     const line = findLine(lab, url);
-    const isOwnFile = !url.startsWith('/') || /^\/labs\/|\.md\b/.test(url);
+    const isOwnFile = !HOST_NAME.test(url) && /^[^/]|^\/labs\/|\.md\b/.test(url);
     if (isOwnFile) {
       const message = `${quote(url)} leads somewhere only once you publish this file with \`--labs\`. To send this path as a link, put that lab's own link here.`;
       warnings.push({ line, message });
@@ -37,6 +39,8 @@ export function checkLoneLinks(lab: LabDocument, pages: readonly string[]): Link
 }
 
 export function explainWrongLink(url: string, known: readonly string[]): string {
+  if (HOST_NAME.test(url)) return `${quote(url)} has no scheme. Put \`https://\` in front of it.`;
+
   const written = simplify(url);
   const distances = known.map((candidate) => {
     const name = simplify(candidate);

@@ -47,7 +47,8 @@ function withCheckedLinks(lab: LabDocument, sitePages: readonly string[]): ReadR
   const { mistakes, warnings } = checkLoneLinks(lab, sitePages);
   const [first, ...others] = mistakes;
   if (first) return { mistake: { ...first, ...(others.length > 0 && { others }) } };
-  return { lab: { ...lab, file: { ...lab.file, warnings: [...lab.file.warnings, ...warnings] } } };
+  const file = { ...lab.file, warnings: [...lab.file.warnings, ...warnings] };
+  return { lab: { ...lab, file, unlinked: warnings } };
 }
 
 /** The card shows plain text, and only the start of a step, whose whole text is on the page. */

@@ -30,6 +30,8 @@ export interface LabDocument extends PageText {
   readonly words: LessonText;
   /** False for a page of text or a path. */
   readonly isLab: boolean;
+  /** If its links were checked: a path's items that need `--labs`, so that no link can carry it. */
+  readonly unlinked?: readonly Warning[];
 }
 
 /** Why a file can't be read. The message has `code` in backticks. */

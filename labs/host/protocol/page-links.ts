@@ -4,6 +4,10 @@ import type { LabDocument, TextNode } from './lab-file.ts';
 export type Reference = Extract<TextNode, { url: string }>;
 type Element = Extract<TextNode, { kind: 'element' }>;
 
+/** The links below such a heading are there to look things up. */
+const ASIDE_ANCHOR =
+  /^(?:see-also|references?|further-reading|related(?:-\w+)?|(?:useful-)?links|contacts|optional)$/;
+
 /** An item of a list, and the first link in it. */
 export interface PathEntry {
   readonly item: Element;
@@ -29,7 +33,12 @@ export function listPathEntries({ body, isLab }: Pick<LabDocument, 'body' | 'isL
 }
 
 function findEntries(nodes: readonly TextNode[]): PathEntry[] {
+  let isAside = false;
   return nodes.flatMap((node) => {
+    if (typeof node === 'object' && node.kind === 'element' && /^h\d$/.test(node.tag)) {
+      isAside = ASIDE_ANCHOR.test(node.anchor ?? '');
+    }
+    if (isAside) return [];
     if (typeof node === 'object' && node.kind === 'fold') return findEntries(node.children);
     if (!isList(node)) return [];
 
@@ -53,6 +62,16 @@ function findOwnLink({ children }: Element): Reference | undefined {
   return listReferences(children.filter((child) => !isList(child))).find(
     ({ kind, url }) => kind === 'link' && !/^(?:#|mailto:|$)/i.test(url),
   );
+}
+
+/** Reads `(20 min)`, `(1.5 hours)` or `(1h 30m)`. Of `(10-15 min)`, it takes the longer time. */
+export function findStatedMinutes(text: string): number | undefined {
+  const amount = String.raw`(?:\d+ ?[-–] ?)?(\d{1,3}(?:[.,]\d)?) ?`;
+  const time = String.raw`(?:${amount}h(?:ours?|rs?)?)? ?(?:${amount}m(?:in(?:ute)?s?)?)?`;
+  const pattern = new RegExp(String.raw`\((?:about |~)?(?=\d)${time}\)`, 'i');
+  const [, hours = '0', minutes = '0'] = pattern.exec(text) ?? [];
+  const parse = (count: string): number => Number(count.replace(',', '.'));
+  return Math.round(parse(hours) * 60 + parse(minutes)) || undefined;
 }
 
 export function isAbsoluteUrl(url: string): boolean {

@@ -1,5 +1,6 @@
 /* Keeps the markup of FrameHead.astro and FrameFoot.astro in step with frame.ts. */
 import { findUnreadClosing, frame } from './frame.ts';
+import { BACK_TO_PATH, findCurrentPath } from '../../progress/path/current-path.ts';
 import { announce } from '../../ui/announce.ts';
 
 /** How long a phone names a step that has just passed. */
@@ -88,8 +89,11 @@ function drawNext(isLast: boolean, isReady: boolean): void {
   const source = document.querySelector<HTMLElement>('[data-next-href]:not(.q-frame-foot)');
   const { nextHref, nextLabel } = (source ?? findPart('foot')).dataset;
   const hadFocus = document.activeElement === button;
-  link.href = nextHref!;
-  link.title = nextLabel!;
+  // A chapter with another cluster to go isn't over yet.
+  const path = nextHref!.includes('lab=') ? undefined : findCurrentPath();
+  link.href = path?.url ?? nextHref!;
+  link.title = path?.title ?? nextLabel!;
+  if (path) link.textContent = BACK_TO_PATH;
   link.hidden = !isLast;
   button.hidden = isLast;
   if (hadFocus && isLast) link.focus();

@@ -52,13 +52,15 @@ function showChildren(
 
 function show(node: TextNode, props: Props, finder: NameFinder): ComponentChild {
   if (typeof node === 'string') return showProse(node, finder);
+  const item = props.pathItems?.get(node);
+  if (item) {
+    return <PathEntry item={item}>{showChildren(withoutCheckbox(node), props, finder)}</PathEntry>;
+  }
+
   const { urls } = props;
   const children = showChildren(node, props, finder);
   switch (node.kind) {
     case 'element': {
-      const item = props.pathItems?.get(node);
-      if (item) return <PathEntry item={item}>{children}</PathEntry>;
-
       const { anchor, start, tag } = node;
       const id = anchor && ANCHOR_PREFIX + anchor;
       // A table scrolls sideways, so the keyboard must be able to reach it.
@@ -94,6 +96,16 @@ function show(node: TextNode, props: Props, finder: NameFinder): ComponentChild 
     case 'step':
       return <div id={`step-${node.id}`} data-step={node.id} />;
   }
+}
+
+/** An item of a task list starts with a drawn box, and a path has its own. */
+function withoutCheckbox(node: Exclude<TextNode, string>): Exclude<TextNode, string> {
+  if (node.kind !== 'element') return node;
+  const [first, ...rest] = node.children;
+  if (first === '☐ ' || first === '☑ ') return { ...node, children: rest };
+  return typeof first === 'object'
+    ? { ...node, children: [withoutCheckbox(first), ...rest] }
+    : node;
 }
 
 function showLink(url: string, children: ComponentChild[], urls: Urls): ComponentChild {

@@ -50,7 +50,7 @@ export async function showLab(
     : { isEtcdOnly: words.profile === 'etcd', workloads };
   pageNames.vocabulary = vocabulary;
 
-  const urls = published?.urls ?? (await findSiteLinks(lab));
+  const urls = await findSiteLinks(lab, published?.urls);
   const isDone = signal(false);
   const Text = (): ComponentChild => [
     note,

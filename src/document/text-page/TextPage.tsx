@@ -1,6 +1,7 @@
 /* Draws a Markdown file that has nothing to run: a page of text, which may be a path. */
 import { render } from 'preact';
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
+import type { PathItem } from '../../progress/path/path-item.ts';
 import { PathFoot, PathSummary } from '../../progress/path/PathParts.tsx';
 import LabText from '../markdown/LabText.tsx';
 import type { PublishedLab } from '../markdown/published-lab.ts';
@@ -14,13 +15,13 @@ interface Options {
   readonly isPreview?: boolean;
 }
 
-/** @returns Whether it's a path. Rejects if a download fails. */
+/** @returns The path's items, if it is one. Rejects if a download fails. */
 export async function showTextPage(
   page: LabDocument,
   container: HTMLElement,
   { isPreview = false, urls: published }: Options = {},
-): Promise<boolean> {
-  const urls = published ?? (await findSiteLinks(page));
+): Promise<PathItem[]> {
+  const urls = await findSiteLinks(page, published);
   const items = await findPathItems(page, urls);
   const isPath = items.size > 0;
   render(
@@ -31,5 +32,5 @@ export async function showTextPage(
     </>,
     container,
   );
-  return isPath;
+  return [...items.values()];
 }

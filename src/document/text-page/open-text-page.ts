@@ -2,6 +2,7 @@
 import { h, render } from 'preact';
 import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
 import { linkTo } from '../../link-to.ts';
+import { followPath } from '../../progress/path/current-path.ts';
 import { showPath } from '../../progress/path/show-path.ts';
 import { load } from '../../ui/loading/report.ts';
 import { fileFromUrl } from '../markdown/lab-urls.ts';
@@ -33,6 +34,12 @@ export async function openTextPage(container: HTMLElement): Promise<void> {
     render(h(LinkNote, { lab: page }), container.appendChild(document.createElement('div')));
   }
   const text = container.appendChild(document.createElement('div'));
-  if (await load('This page', showTextPage(page, text, { urls: own?.urls }))) showPath(text);
+  const items = (await load('This page', showTextPage(page, text, { urls: own?.urls }))) ?? [];
+  if (items.length > 0) {
+    showPath(text);
+    const urls = items.map(({ href }) => new URL(href, location.href));
+    const pages = urls.filter((url) => url.origin === location.origin).map((url) => url.pathname);
+    followPath({ url: location.href, title: page.words.title, pages });
+  }
   if (own) scrollToHeading(location.hash.slice(1));
 }

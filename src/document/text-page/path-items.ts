@@ -3,6 +3,7 @@ import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts'
 import type { LabDocument, TextNode } from '../../../labs/host/protocol/lab-file.ts';
 import {
   findSiteUrl,
+  findStatedMinutes,
   listPathEntries,
   toSitePath,
   type Reference,
@@ -14,8 +15,6 @@ import { loadSitePages, type SitePages } from '../../progress/path/site-pages.ts
 import { findPublishedUrl, isExternalLink } from '../markdown/lab-urls.ts';
 import type { PublishedLab } from '../markdown/published-lab.ts';
 import { readLabFile } from '../markdown/read-lab-file.ts';
-
-const STATED_TIME = /\((?:about )?(\d{1,3}) ?(min(?:ute)?s?|h(?:ours?)?)\)/i;
 
 /** By the list item that each comes from. An item whose link leads nowhere is only text. */
 export async function findPathItems(
@@ -29,8 +28,8 @@ export async function findPathItems(
     const target = await findTarget(link, urls, pages);
     if (target === undefined) continue;
 
-    const [, count, unit = ''] = STATED_TIME.exec(textOf(item)) ?? [];
-    const stated = count && { minutes: Number(count) * (/^h/i.test(unit) ? 60 : 1) };
+    const minutes = findStatedMinutes(textOf(item));
+    const stated = minutes && { minutes, isTimeStated: true };
     // A bare URL is a poor title.
     const label = textOf(link).trim();
     const title = label === link.url || label === '' ? target.title : label;

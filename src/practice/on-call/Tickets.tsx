@@ -3,7 +3,11 @@ import { useState } from 'preact/hooks';
 import { linkTo } from '../../link-to.ts';
 import type { Course } from '../../progress/course.ts';
 import Assumes from '../../progress/next-step/Assumes.tsx';
-import { pathOfAssignment, type Assignment } from '../../progress/practice/check-link.ts';
+import {
+  isMarkdownIncident,
+  pathOfAssignment,
+  type Assignment,
+} from '../../progress/practice/check-link.ts';
 import {
   changeRun,
   checkOf,
@@ -29,6 +33,8 @@ export function Briefing({
       <p>
         You get three tickets, each for a broken cluster. Find the cause, fix it, and select{' '}
         <em>Check my fix</em>. Take them in any order.
+        {assignments.some(({ id }) => isMarkdownIncident(id)) &&
+          ' Your team’s own incidents notice a fix by themselves.'}
       </p>
       <ul>
         <li>

@@ -1,6 +1,7 @@
 import { useEffect } from 'preact/hooks';
 import { linkTo } from '../../link-to.ts';
 import { useCourse, useProgress } from '../hooks.ts';
+import { BACK_TO_PATH, findCurrentPath } from '../path/current-path.ts';
 import { recommend, type Finished, type Recommendation } from './recommend.ts';
 
 export default function NextStep({ after }: { after: Finished }) {
@@ -9,7 +10,12 @@ export default function NextStep({ after }: { after: Finished }) {
   return course ? <NextStepCard {...recommend(course, after)} /> : null;
 }
 
-export function NextStepCard({ path, reason, title }: Recommendation) {
+export function NextStepCard(recommended: Recommendation) {
+  // The build draws this too.
+  const own = typeof window === 'object' ? findCurrentPath() : undefined;
+  const { path, reason, title } = own
+    ? { ...own, path: own.url, reason: BACK_TO_PATH }
+    : recommended;
   const href = linkTo(path);
   useEffect(() => pointFrameAt(href, title), [href]);
   return (

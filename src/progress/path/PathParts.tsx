@@ -22,7 +22,7 @@ export function PathSummary({ items }: { items: readonly PathItem[] }) {
 }
 
 export function PathEntry({ children, item }: { children: ComponentChildren; item: PathItem }) {
-  const minutes = minutesOf(item);
+  const minutes = !item.isTimeStated && minutesOf(item);
   const kind = item.isIncident && ['Incident', item.difficulty].filter(Boolean).join(', ');
   const note = [kind, minutes && `${minutes} min`].filter(Boolean).join(' · ');
   return (

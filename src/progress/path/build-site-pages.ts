@@ -11,7 +11,7 @@ export const listCoursePages = oncePerBuild(readPages);
 async function readPages(): Promise<SitePages> {
   const pages: Record<string, SitePage> = {};
   for (const page of await getCollection('docs', ({ id }) => id !== '404')) {
-    const { minutes, title } = page.data;
+    const { answerMinutes, minutes = answerMinutes, title } = page.data;
     const labs = await outlineLabs(page);
     const path = page.id === 'index' ? '/' : encodeURI(`/${page.id}/`);
     pages[path] = { title, minutes, ...(labs.length > 0 && { labs }) };

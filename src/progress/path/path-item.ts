@@ -14,6 +14,8 @@ export interface PathItem extends SitePage {
   /** What it's checked off under: its path on this site, or its URL on another. */
   readonly key: string;
   readonly href: string;
+  /** The item's own words give its time, so it isn't shown again. */
+  readonly isTimeStated?: boolean;
 }
 
 export interface Remark {
