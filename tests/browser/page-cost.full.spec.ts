@@ -222,3 +222,13 @@ test('text that’s linked to or searched for stays on the screen', async ({ pag
   }, words);
   await isStillShown();
 });
+
+test('a reload after a jump keeps the reader’s place', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/start/');
+  const heading = page.locator('#one-page-summary');
+  await heading.evaluate((element) => element.scrollIntoView());
+  await expectAtTop(page, 'one-page-summary');
+  await page.reload();
+  await expect(heading).toBeInViewport();
+});
