@@ -18,7 +18,7 @@ function longLab(minutes: number, compare: NonNullable<Figure['compare']>): Work
       { ...figure('why', 'why', 'Why? about the ninth', 'ms'), compare },
       { ...figure('why-again', 'whyAgain', 'then Why? about the tenth', 'ms'), compare },
       { ...figure('memory', 'memory', 'the lab’s heap', 'MB'), compare },
-      { ...figure('why-memory', 'keptMemory', 'the heap after Why?', 'MB'), compare },
+      figure('why-memory', 'keptMemory', 'the heap with the replay that Why? keeps', 'MB'),
       { ...figure('reopen-steps', 'steps', 'kernel steps to reopen', 'steps'), ...counted },
       {
         ...figure('why-again-steps', 'whyAgainSteps', 'kernel steps for the second Why?', 'steps'),

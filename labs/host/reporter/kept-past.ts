@@ -60,6 +60,12 @@ export function openPast(live: Session, pause?: Pause): Pick<Timeline, 'remember
   };
 }
 
+/** Frees the replays' memory, and keeps what was read from them. */
+export function dropReruns(live: Session): void {
+  const past = kept.get(live);
+  if (past) past.reruns = [];
+}
+
 /** Which replay can serve a question depends on the first moment that the question looks at. */
 function chooseAtFirstRun(take: (fromUs: number) => HostTask<Rerun>, isIncident: boolean): Rerun {
   let chosen: Rerun | undefined;

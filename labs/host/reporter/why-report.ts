@@ -8,6 +8,8 @@ import type { LabContext } from '../server/running-lab.ts';
 import type { Session } from '../session.ts';
 import { openPast } from './kept-past.ts';
 
+export { dropReruns } from './kept-past.ts';
+
 /** How long a replay runs before the live lab and the page's requests get a turn. */
 const SLICE_MS = 16;
 /** How often a replay reports its progress. A shorter one reports none. */

@@ -140,6 +140,7 @@ export class RunningLab {
         break;
       case 'visibility':
         pacer.setHidden(request.isHidden);
+        if (request.isHidden) findLoadedModule('why')?.dropReruns(session);
         break;
       case 'replay':
         yield* this.#takeOver(request.recording, pacer);

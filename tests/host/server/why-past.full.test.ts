@@ -152,6 +152,20 @@ describe('a second question about the past', () => {
   });
 });
 
+test('a hidden tab gives up its replays, but not their answers', async () => {
+  const { answers, ask, runTimers, server } = await reload(play('! wait 60s'));
+  const isAnsweredAtOnce = (subject: string): boolean => {
+    const count = answers().length;
+    ask({ subject, atUs: 50 * SECOND });
+    const isAnswered = answers().length > count;
+    runTimers();
+    return isAnswered;
+  };
+  expect(['etcd-1', 'etcd-2'].map(isAnsweredAtOnce)).toEqual([false, true]);
+  server.receive({ type: 'visibility', isHidden: true });
+  expect(['etcd-1', 'etcd-3'].map(isAnsweredAtOnce)).toEqual([true, false]);
+});
+
 test('a long replay reports its progress', async () => {
   const { ask, replies, runTimers } = await reload(play('! wait 600s'));
   ask({ subject: 'etcd-1', atUs: 500 * SECOND });
