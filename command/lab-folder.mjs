@@ -107,7 +107,7 @@ function warnAboutReadme(folder, { listPathEntries, readLab, toSitePath }, warn)
  * tabs are understood, and a file that's only named `.mdx` is fine.
  * @param {string} path @param {FolderLab['document']} document @returns {number} 0 if there is none
  */
-function findMdxLine(path, { file }) {
+export function findMdxLine(path, { file }) {
   if (file.isAdapted) return 0;
   const prose = file.visibleText.replaceAll(/^\s*(```|~~~)[^]*?^\s*\1/gm, (block) =>
     block.replaceAll(/./g, ''),

@@ -56,20 +56,11 @@ export function resolveUrls({ document, path }, { folder, labs }, site, reader, 
   /** @type {string[]} */
   const mistakes = [];
   const items = reader.listPathEntries(document).map(({ link }) => link);
-  // Someone may have added a command to a path, such as how to install kubectl.
-  const [lost] =
-    document.words.steps.length === 0 && document.isLab
-      ? reader
-          .listPathEntries({ ...document, isLab: false })
-          .filter(({ link }) => reader.findSiteUrl(link.url, pages))
-      : [];
-  if (lost) {
-    const place = `${join(folder, path)}:${reader.findLine(document, lost.link.url)}`;
-    warn(
-      `${place}: warning: This list isn't a path, because the file is a lab. To make it one, start each block of commands with \`\`\`sh skip.`,
-    );
-  }
-  const files = labs.map((lab) => posix.relative(posix.dirname(path), lab.path));
+  const lost = reader.findLostPath(document, pages);
+  if (lost) warn(`${join(folder, path)}:${lost.line}: warning: ${lost.message}`);
+  const files = labs
+    .filter((lab) => lab.path !== path)
+    .map((lab) => posix.relative(posix.dirname(path), lab.path));
   const references = reader.listReferences([...document.body, ...document.debrief]);
   const entries = references.flatMap((reference) => {
     const { kind, url } = reference;

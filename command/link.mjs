@@ -1,6 +1,7 @@
 // @ts-check
 // `quorate link`: makes the link that carries a Markdown lab, page or path.
 import { parseBase, parseOrigin } from './address.mjs';
+import { findMdxLine } from './lab-folder.mjs';
 
 /** Where `quorate serve` listens by default. */
 export const localSite = 'http://127.0.0.1:4321/';
@@ -33,6 +34,9 @@ export async function makeLink(
   if (typeof lab === 'string') throw new Error(lab);
   const unlinked = (lab.unlinked ?? []).map(({ line, message }) => `${file}:${line}: ${message}`);
   if (unlinked.length > 0) throw new Error(unlinked.join('\n'));
+  const mdxLine = findMdxLine(file, lab);
+  if (mdxLine > 0)
+    console.warn(`${file}:${mdxLine}: warning: This is MDX, which a link shows as plain text.`);
   for (const { line, message } of lab.file.warnings)
     console.warn(`${file}:${line}: warning: ${message}`);
   const link = `${site}${routeOf(lab)}/#md=${await encodeLabFile(lab.source)}`;

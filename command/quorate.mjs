@@ -94,7 +94,10 @@ async function run(args) {
   if (args[0] === 'test') {
     await runPacked('lab', ['--test', ...args.slice(1)], 'test:lab -- FILE.md');
     const folders = args.slice(1).filter((arg) => existsSync(arg) && statSync(arg).isDirectory());
-    if (!process.exitCode && args.includes('--strict')) await checkFolders(folders);
+    if (!process.exitCode && args.includes('--strict'))
+      await checkFolders(folders).catch((error) => {
+        throw new Error(`\nThe labs passed, but --labs would refuse the folder:\n${error.message}`);
+      });
     return undefined;
   }
   if (args[0] === 'drill') return runPacked('lab', ['--drill', ...args.slice(1)], 'drill');

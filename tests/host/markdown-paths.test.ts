@@ -94,6 +94,10 @@ test('a path that travels by itself must link to pages that exist', () => {
   expect(readDocument({ name: 'path', text, sitePages })).toMatchObject({
     mistake: { line: 2, others: [{ line: 3 }] },
   });
+  const withCommand = `- [a](/start/)\n\n${fence('sh', 'true')}`;
+  expect(read({ name: 'path', text: withCommand, sitePages }).file.warnings).toEqual([
+    { line: 1, message: expect.stringContaining("isn't a path") },
+  ]);
   const { warnings } = read({ name: 'path', text: '- [a](drain.md)', sitePages }).file;
   expect(warnings).toEqual([{ line: 1, message: expect.stringContaining('`--labs`') }]);
 });

@@ -38,6 +38,17 @@ export function checkLoneLinks(lab: LabDocument, pages: readonly string[]): Link
   return { mistakes, warnings };
 }
 
+/** Someone may have added a command to a path, such as how to install kubectl. */
+export function findLostPath(lab: LabDocument, pages: readonly string[]): Warning | undefined {
+  if (!lab.isLab || lab.words.steps.length > 0) return undefined;
+
+  const entries = listPathEntries({ ...lab, isLab: false });
+  const entry = entries.find(({ link }) => findSiteUrl(link.url, pages));
+  const message =
+    "This list isn't a path, because the file is a lab. To make it one, start each block of commands with ```sh skip.";
+  return entry && { line: findLine(lab, entry.link.url), message };
+}
+
 export function explainWrongLink(url: string, known: readonly string[]): string {
   if (HOST_NAME.test(url)) return `${quote(url)} has no scheme. Put \`https://\` in front of it.`;
 

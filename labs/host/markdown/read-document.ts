@@ -11,7 +11,7 @@ import { readPageText } from '../../markdown/page-text.ts';
 import { parseText, plainTextOf, summarize } from '../../markdown/plain-text.ts';
 import { decodeLabFile, normalizeText } from '../../markdown/text.ts';
 import type { LabDocument, ReadReply, ReadRequest } from '../protocol/lab-file.ts';
-import { checkLoneLinks } from './check-links.ts';
+import { checkLoneLinks, findLostPath } from './check-links.ts';
 import { describeLab } from './lab-text.ts';
 
 /** Stands for a `<` that the parser mustn't see. A backslash would show inside a code span. */
@@ -47,7 +47,8 @@ function withCheckedLinks(lab: LabDocument, sitePages: readonly string[]): ReadR
   const { mistakes, warnings } = checkLoneLinks(lab, sitePages);
   const [first, ...others] = mistakes;
   if (first) return { mistake: { ...first, ...(others.length > 0 && { others }) } };
-  const file = { ...lab.file, warnings: [...lab.file.warnings, ...warnings] };
+  const lost = findLostPath(lab, sitePages) ?? [];
+  const file = { ...lab.file, warnings: [lab.file.warnings, warnings, lost].flat() };
   return { lab: { ...lab, file, unlinked: warnings } };
 }
 

@@ -11,7 +11,7 @@ import { formatError, readLabBytes } from './read-markdown.ts';
 export { URL_LENGTH_MAX } from '../protocol/compressed-text.ts';
 export { encodeLabFile } from '../protocol/lab-file-link.ts';
 export * from '../protocol/page-links.ts';
-export { explainWrongLink, findLine } from '../markdown/check-links.ts';
+export { explainWrongLink, findLine, findLostPath } from '../markdown/check-links.ts';
 export { isMarkdownPath } from './read-markdown.ts';
 
 /**
