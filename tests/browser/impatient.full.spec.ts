@@ -108,6 +108,8 @@ sampled(test)(
     await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
     const run = page.getByRole('button', { name: /^Run curl/ });
     await run.click();
+    // A click before the page's scripts have loaded is repeated once they have.
+    await expect(page.locator('q-run', { has: run })).toContainText('Sent to the lab');
     await expect(page.locator('.q-input-note')).toContainText('will run when the lab is ready');
     await page.locator('h1').evaluate((title) => getSelection()!.selectAllChildren(title));
     await page.keyboard.press('Control+c');
