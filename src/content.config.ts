@@ -48,9 +48,9 @@ function findLabFault(lab: unknown): string {
   if (typeof lab !== 'string') return '';
   const [first = '', name = ''] = lab.split('/');
   const folder = first === 'team' ? `${teamFolder}/labs/${name}` : `labs/lessons/${first}`;
-  // Older team labs have words.ts instead.
-  if (['steps.ts', 'words.ts'].some((file) => existsSync(`${folder}/${file}`))) return '';
-  return `It uses the lab '${lab}', but ${folder}/steps.ts does not exist.`;
+  if (existsSync(`${folder}/steps.ts`)) return '';
+  const advice = existsSync(folder) ? ' See the upgrade steps in CHANGELOG.md.' : '';
+  return `It uses the lab '${lab}', but ${folder}/steps.ts does not exist.${advice}`;
 }
 
 export const collections = {

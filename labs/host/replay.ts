@@ -11,7 +11,6 @@ import { parseSeed } from './protocol/seed.ts';
 import type {
   CommandResult,
   Divergence,
-  Input,
   RecordedInput,
   Replay,
   ReplayReport,
@@ -58,9 +57,6 @@ export function* replayTask(
   const { kernel, topology } = session.cluster;
   const replacer = isOfOtherBuild ? yield* makeReplacer(session, record) : undefined;
   kernel.decisions.expect(record.flatMap(({ decisions = [] }) => decisions));
-  const findPassed = isOfOtherBuild ? session.followAsReleased() : undefined;
-  const lastAction = record.findLastIndex(({ input }) => isAction(input));
-  let passedBefore: readonly string[] | undefined;
   let missingTarget: string | undefined;
   let lateUs = 0;
   let terminal = '';
@@ -75,7 +71,6 @@ export function* replayTask(
       if (recorded.isAtPrompt) yield* runUntil(session, () => session.hasPrompt(terminal), between);
       lateUs = session.nowUs - recorded.atUs;
     }
-    if (index === lastAction) passedBefore = findPassed?.();
     const input = replacer?.rewrite(recorded.input, index, session.record.length) ?? recorded.input;
     yield* session.repeat({ ...recorded, input, atUs: session.nowUs });
   }
@@ -93,7 +88,6 @@ export function* replayTask(
     : [];
   const divergence = yield* compareResults(session, saved, between);
   kernel.decisions.forgetUnused();
-  session.keepPassedSince(passedBefore ?? findPassed?.() ?? []);
   return {
     replacements,
     ...(guesses.length > 0 && { guesses: guesses.length }),
@@ -107,10 +101,6 @@ export function* replayTask(
 export async function playRecord(session: Session, replay: Replay): Promise<ReplayReport> {
   const migrated = session.migration ? await session.migration.migrate(replay) : replay;
   return runPreloaded(replayTask(session, migrated));
-}
-
-function isAction(input: Input): boolean {
-  return input.type === 'type' ? input.text.includes('\r') : input.type !== 'resize';
 }
 
 function* makeReplacer(

@@ -45,7 +45,6 @@ import type { Migration } from './records/releases/index.ts';
 import { viewLab } from './steps/lab-view.ts';
 import { withOwnVersions } from './steps/own-versions.ts';
 import { ReaderHistory } from './steps/reader-history.ts';
-import { LAST_LENIENT_GENERATION, ReleasedChecks } from './steps/released-checks.ts';
 import type { Pause } from './steps/solver.ts';
 import { addTaskTimes, runCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
@@ -98,8 +97,6 @@ export class Session {
   readonly #steps: StepList;
   /** Set by `complete`. */
   #controls: Controls | undefined;
-  /** Set during the replay of a lab that an earlier release saved. */
-  #released: ReleasedChecks | undefined;
   readonly #traffic = new TrafficBuffer();
 
   constructor({ lesson, profile, seed, migration, passed = [] }: SessionOptions) {
@@ -168,9 +165,7 @@ export class Session {
     placeholdersOf(kernel).coversBuiltIn = runsRealInstalls(topology) && !startMarkdown;
     if (words.steps[0] && !startMarkdown) {
       this.#history.follow(new ProgramLog(this.cluster), (scene, program) => {
-        const view = viewLab(this.cluster, this.#history, scene);
-        this.lesson.observe?.(view, program);
-        this.#released?.observe(view, program);
+        this.lesson.observe?.(viewLab(this.cluster, this.#history, scene), program);
       });
     }
     if (startIncident) this.incident = yield* startIncident(this.cluster, between);
@@ -235,20 +230,6 @@ export class Session {
 
   passSteps(ids: readonly string[]): void {
     this.#steps.pass(ids);
-  }
-
-  /** Call before replaying another build's record, and ask the result what has passed so far. */
-  followAsReleased(): () => string[] {
-    const isLenient = this.cluster.topology.generation! <= LAST_LENIENT_GENERATION;
-    this.#released = isLenient ? new ReleasedChecks(this.lesson) : undefined;
-    return () => this.#released?.findPassed(this.#view) ?? [];
-  }
-
-  /** Ends such a replay, and passes the steps that it completed since `earlier` were. */
-  keepPassedSince(earlier: readonly string[]): void {
-    const passed = this.#released?.findPassed(this.#view) ?? [];
-    this.#steps.pass(passed.filter((id) => !earlier.includes(id)));
-    this.#released = undefined;
   }
 
   /**

@@ -107,13 +107,6 @@ export class ProgramLog implements ProgramTap, Tap {
     if ((this.finished.at(-1)?.atUs ?? 0) <= this.#lastLineUs) {
       this.#add({ ...noActivity(), command: 'bash', machine, startedUs: atUs, atUs, code, scene });
     }
-    if (code !== 0 && !this.#cluster.kernel.settings.judgesEachProgram) {
-      const input = this.#inputs.get(this.finished.at(-1)!);
-      for (const run of this.finished) {
-        const isInLine = run.atUs > this.#lastLineUs && this.#inputs.get(run) === input;
-        if (isInLine) Object.assign(run, { code });
-      }
-    }
     this.#lastLineUs = atUs;
   }
 

@@ -110,8 +110,6 @@ export interface MachineSnapshot {
   readonly application?: ApplicationSnapshot;
   /** The other workload pods on this node. Absent if there are none. */
   readonly userPods?: readonly UserPodsSnapshot[];
-  /** An alias of `userPods`, kept because teams' checks may use this released name. */
-  readonly guests?: readonly UserPodsSnapshot[];
   /** True while containerd is stopped, so no container can start. Otherwise absent. */
   readonly isRuntimeStopped?: boolean;
   /** True while kube-proxy is frozen by SIGSTOP. Otherwise absent. */

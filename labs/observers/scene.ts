@@ -76,7 +76,7 @@ export function snapshotMachine(cluster: Cluster, spec: MachineSpec): MachineSna
     ...(isSpare && { isSpare }),
     ...(isJoining(machine) && { isJoining: true }),
     ...application,
-    ...(userPods.length > 0 && { userPods, guests: userPods }),
+    ...(userPods.length > 0 && { userPods }),
     ...(isRuntimeStopped(machine) && { isRuntimeStopped: true }),
     ...(isProxyFrozen(machine) && { isProxyFrozen: true }),
     ...(hasLostPodNetwork(machine) && { hasLostPodNetwork: true }),

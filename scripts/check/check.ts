@@ -3,20 +3,22 @@
 // fails, so that one run names every failure.
 //
 // The site is packed and exported below a base path, because a link that works there works
-// everywhere. Without a team folder, it uses tests/team/kept, written for earlier releases.
+// everywhere. Without a team folder, it uses an upgraded copy of tests/team/kept.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packed } from '../../command/site.mjs';
 import * as checks from './checks.ts';
 import { teamFolder } from '../../src/curriculum/team-folder.ts';
+import { copyKept, upgradeLabs } from '../../tests/team/upgrade.ts';
 
+const keptCopy = upgradeLabs(copyKept());
 const site = mkdtempSync(join(tmpdir(), 'quorate-check-'));
 const env = {
   QUORATE_BASE: '/learn/k8s/',
   QUORATE_DIST: site,
   QUORATE_PACK: packed,
-  QUORATE_TEAM: checks.hasTeam ? teamFolder : 'tests/team/kept',
+  QUORATE_TEAM: checks.hasTeam ? teamFolder : keptCopy,
 };
 
 /** The slow rules read only the source, so CI needn't run them both here and in the full set. */
@@ -35,7 +37,7 @@ const checked = await Promise.all([
   runInTurn([checks.types, checks.astroTypes, ...checks.siteChecks]),
   runInTurn([checks.lint, checks.prettierOn(['.']), rules]),
 ]);
-for (const folder of [site, packed]) rmSync(folder, { recursive: true, force: true });
+for (const folder of [site, packed, keptCopy]) rmSync(folder, { recursive: true, force: true });
 
 const results = [...built, ...checked.flat()];
 checks.printFailures(results);

@@ -1,9 +1,8 @@
 import type { findChoice } from '../../labs/lessons/playground/steps.ts';
-import {
-  withProfile,
-  type LessonText,
-  type Repeat,
-  type TeamLessonText,
+import type {
+  LessonText,
+  Repeat,
+  TeamLessonText,
 } from '../../labs/lessons/kit/definition/steps.ts';
 
 interface StepsFile {
@@ -17,15 +16,14 @@ interface StepsFile {
 }
 
 const files = import.meta.glob<StepsFile>('../../labs/lessons/*/steps.ts');
-// Older team labs have words.ts instead of steps.ts.
-const teamFiles = import.meta.glob<TeamLessonText>('#team/labs/*/{steps,words}.ts', {
+const teamFiles = import.meta.glob<TeamLessonText>('#team/labs/*/steps.ts', {
   import: 'words',
 });
 
 /** Downloads the text of one lab, such as `quorum`, `playground/etcd-5` or `team/ours`. */
 export async function loadLessonText(lab: string): Promise<LessonText> {
   const [lesson = '', chosen] = lab.split('/');
-  if (lesson === 'team') return withProfile<LessonText>({ ...(await loadTeam(chosen)), id: lab });
+  if (lesson === 'team') return { ...(await loadTeam(chosen)), id: lab };
   const load = files[`../../labs/lessons/${lesson}/steps.ts`];
   if (load === undefined) throw new Error(`There is no lesson “${lesson}” in labs/lessons`);
   const { designs, words, findChoice: find } = await load();
@@ -43,10 +41,7 @@ export async function loadRepeats(lab: string): Promise<Map<string, Repeat>> {
 }
 
 async function loadTeam(name = ''): Promise<TeamLessonText> {
-  // Prefer words.ts, because a lab that has one may use steps.ts for something else.
-  const [path] = ['words.ts', 'steps.ts'].flatMap((file) =>
-    Object.keys(teamFiles).filter((one) => one.endsWith(`/labs/${name}/${file}`)),
-  );
+  const path = Object.keys(teamFiles).find((file) => file.endsWith(`/labs/${name}/steps.ts`));
   const load = teamFiles[path ?? ''];
   if (load === undefined) throw new Error(`There is no file team/labs/${name}/steps.ts`);
   return load();

@@ -6,8 +6,8 @@ import { slugOf } from '../../src/curriculum/page-slug.ts';
 import { parseHtmlQuestions } from '../../src/progress/questions/from-html.ts';
 
 /*
- * A team's folder is added to the site automatically. `npm run check` builds with the one in
- * tests/team/kept, which was written for an earlier release and is never changed.
+ * A team's folder is added to the site automatically. `npm run check` builds with a copy of
+ * tests/team/kept, after the changelog's upgrade steps.
  */
 const files = listFiles(`${teamFolder}/`);
 
@@ -56,7 +56,7 @@ test('each team lab’s steps and checks are in the built scripts', () => {
     .filter((file) => file.endsWith('.js'))
     .map((file) => readFileSync(dist + file, 'utf8'));
   const isIn = (text: string): boolean => scripts.some((script) => script.includes(text));
-  for (const file of files.filter((path) => /^labs\/[^/]+\/(steps|words|lesson)\.ts$/.test(path))) {
+  for (const file of files.filter((path) => /^labs\/[^/]+\/(steps|lesson)\.ts$/.test(path))) {
     const text = readFileSync(`${teamFolder}/${file}`, 'utf8');
     // Search for the file's longest plain string, which any minifier leaves intact.
     const code = text.replaceAll(/^\s*(\/\/|\/?\*).*$/gm, '');

@@ -3,8 +3,9 @@
  * its add-ons. A lab keeps the one that it started with, so never edit a released one. Append
  * another.
  *
- * A correction needs a flag here only if it would change an exit status, step or verdict that a
- * reader could have saved. tests/host/records/flag-samples.ts names such a saved lab for each flag.
+ * A correction needs a flag here only if a saved lab would otherwise replay to other objects,
+ * files, exit statuses or an incident's verdict. A step's check never needs one, because passed
+ * steps are stored. tests/host/records/flag-samples.ts names a saved lab for each flag.
  * See docs/compatibility.md.
  */
 export interface Generation {
@@ -80,10 +81,6 @@ export interface Generation {
   readonly hasExactTools?: true;
   /** Whether a host's interactive shells start with `k` as an alias of kubectl. */
   readonly hasKubectlAlias?: true;
-  /** Whether a lesson's checks count a program that succeeded in a command line that failed. */
-  readonly judgesEachProgram?: true;
-  /** Whether a chapter's step needs its whole checklist, rather than only its former goal. */
-  readonly needsEveryTask?: true;
   /**
    * Whether the controller manager, scheduler, kubelet, kube-proxy and HAProxy make the real ones'
    * start-up checks. Without it, they log the errors that they ignore.
@@ -97,8 +94,6 @@ export interface Generation {
   readonly hasExactFirewall?: true;
   /** Whether an alias is expanded inside a `$(…)` in its own arguments. */
   readonly expandsNestedAliases?: true;
-  /** Whether a step keeps its ticks when the reader finishes the skipped step before it. */
-  readonly keepsWorkAhead?: true;
   /** Whether a TCP connection that is dropped in one direction stalls in the other too. */
   readonly tcpNeedsAcks?: true;
   /**
@@ -112,8 +107,6 @@ export interface Generation {
    * Also whether BusyBox has its own file errors and prompt, etcd keeps its WAL file open, a
    * certificate can stand in for its CA, `grep DIRECTORY` exits with 2, and the first etcd manifest
    * has no `--initial-cluster-state`. containerd exits if its CNI directory is moved or deleted.
-   * A mistyped resource type also no longer does a task that checks whether kubectl works,
-   * and Essentials' single-node step waits for its API to recover.
    */
   readonly hasExactEdgeCases?: true;
   /**
@@ -221,8 +214,6 @@ const fifth: Generation = {
   hasFullValidation: true,
   hasExactTools: true,
   hasKubectlAlias: true,
-  judgesEachProgram: true,
-  needsEveryTask: true,
 };
 
 const sixth: Generation = {
@@ -234,7 +225,7 @@ const sixth: Generation = {
   expandsNestedAliases: true,
 };
 
-const seventh: Generation = { ...sixth, keepsWorkAhead: true, tcpNeedsAcks: true };
+const seventh: Generation = { ...sixth, tcpNeedsAcks: true };
 
 const eighth: Generation = {
   ...seventh,

@@ -16,9 +16,6 @@ export function viewLab(
     ...history.view,
     scene,
     versions: cluster.kernel.settings.kubernetes,
-    needsEveryTask: cluster.kernel.settings.needsEveryTask === true,
-    keepsWorkAhead: cluster.kernel.settings.keepsWorkAhead === true,
-    hasExactEdgeCases: cluster.kernel.settings.hasExactEdgeCases === true,
     object: (key) => objectAt(cluster, key),
     objects: (prefix) => objectsAt(cluster, prefix),
     canConnect: (from, to, port) =>

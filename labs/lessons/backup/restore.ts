@@ -1,12 +1,6 @@
 /* Checks for stopping, restoring and starting etcd. A restored member has a new ID. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import {
-  controlPlane,
-  countInRotation,
-  podsNamed,
-  staticPods,
-  inspectedThenReached,
-} from '../kit/checks/checks.ts';
+import { controlPlane, countInRotation, podsNamed } from '../kit/checks/checks.ts';
 import { matches } from '../kit/checks/programs.ts';
 import type { History, LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import {
@@ -117,16 +111,6 @@ function explainRestore(program: ProgramRun, needsBump: boolean): Miss | undefin
 export function hasIsolatedMember(scene: Scene): boolean {
   const members = podsNamed(scene, 'etcd').map(({ etcd }) => etcd?.leaderId !== undefined);
   return members.length === 3 && members.filter((hasLeader) => hasLeader).length === 2;
-}
-
-/** The former goal of restoring one member: a look at the cluster, which then left it isolated. */
-export function sawIsolatedMember(view: LabView): boolean {
-  const restoredAt = view.programs.findIndex((one) => matches(one, RESTORE));
-  const isLook = (one: ProgramRun, at: number): boolean =>
-    at > restoredAt &&
-    matches(one, /kubectl get /) &&
-    staticPods(one.scene, 'etcd').every(({ hasManifest }) => hasManifest);
-  return restoredAt !== -1 && inspectedThenReached(view, isLook, hasIsolatedMember);
 }
 
 export function isRestored(view: History): boolean {

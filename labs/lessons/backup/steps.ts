@@ -38,7 +38,6 @@ import {
   lookFor,
   NODES,
   restoredOn,
-  sawIsolatedMember,
   SNAPSHOT,
   startedOn,
   stoppedOn,
@@ -110,7 +109,6 @@ const snapshot: Step = {
         shows: /TOTAL KEYS|totalKey|"Keys"|^[\da-f]+, \d+, /m,
         tip: 'Use `etcdutl`, with a “u”.',
       }),
-      isAdded: true,
     },
   ],
   done: 'the snapshot has every API object.',
@@ -149,7 +147,6 @@ const accident: Step = {
       command: VISIT,
       prints: 'Hello from worker-2',
       check: toWeb2('answered', 'Once the pod has started, try again.'),
-      isAdded: true,
     },
     {
       id: 'delete',
@@ -213,7 +210,6 @@ const oneAlone: Step = {
   focus: ['kube-apiserver', 'etcd', 'haproxy'],
   ...afterAccident,
   breaks: /^cp-1\/(etcd|kube-)/,
-  formerGoal: sawIsolatedMember,
   essentialAction: 'snapshot restore',
   predictsReversal: true,
   tasks: [
@@ -351,7 +347,6 @@ export const lab = declareLab({
           prints: 'web-1',
           marks: ['web-1'],
           check: lookFor(POD),
-          isAdded: true,
         },
         {
           id: 'request',

@@ -1,4 +1,3 @@
-import { wasRun } from '../kit/checks/programs.ts';
 import {
   anyAnswer,
   declareLab,
@@ -33,7 +32,6 @@ export const lab = declareLab({
       title: 'Find the virtual IP',
       highlight: ['lb-1', 'lb-2'],
       focus: ['kube-apiserver', 'haproxy'],
-      formerGoal: (view) => wasRun(view, ADDRESSES),
       essentialAction: 'ip addr',
       tasks: [
         {

@@ -1,9 +1,8 @@
 /* Checks for the steps that stop and freeze API servers behind a working load balancer. */
-import { countInRotation, countPoweredOff, inspectedThenReached } from '../kit/checks/checks.ts';
+import { countPoweredOff } from '../kit/checks/checks.ts';
 import { findFreeze, hasFrozenServer } from '../kit/checks/frozen-api-server.ts';
 import { isNodeReady } from '../kit/checks/node-status.ts';
-import { GET_NODES, ran } from '../kit/checks/programs.ts';
-import type { LabView } from '../kit/definition/lesson.ts';
+import { ran } from '../kit/checks/programs.ts';
 import {
   advising,
   anyOf,
@@ -90,12 +89,3 @@ export const frozenAndListed: readonly TaskCheck[] = [
     ),
   ),
 ];
-
-/** The goal that the step had before it was a checklist. */
-export function listedWhileFrozen(view: LabView): boolean {
-  return inspectedThenReached(
-    view,
-    (one) => ran(one, GET_NODES) && hasFrozenServer(one.scene),
-    (at) => hasFrozenServer(at) && countInRotation(at) === 2,
-  );
-}

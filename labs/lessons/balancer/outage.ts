@@ -4,7 +4,7 @@
  */
 import { findLostSite, isLostSite } from '../kit/checks/checks.ts';
 import { isNodeReady } from '../kit/checks/node-status.ts';
-import { GET_NODES, matches, ran } from '../kit/checks/programs.ts';
+import { matches } from '../kit/checks/programs.ts';
 import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import {
   advising,
@@ -24,8 +24,6 @@ import type { RunCheck } from '../kit/tasks/index.ts';
 
 /** The node-monitor-grace-period of 50 s, plus tolerationSeconds of 300 s. */
 const EVICTION_SECONDS = 350;
-/** The earliest a worker becomes `NotReady`, since its last heartbeat may already be 10 s old. */
-const SILENT_SECONDS = 40;
 const TOO_SOON = 'That was too soon. Try again once `lb` has been off for six minutes.';
 const PODS_GONE =
   'The pods are gone. With `lb` on, run `kubectl apply -f web.yaml`. Then power it off again.';
@@ -91,10 +89,3 @@ export const siteLost: RunCheck = advising(
     otherwise: 'The website still responds. Wait a minute, and try again.',
   }),
 );
-
-/** The goal that the step had before it was a checklist. */
-export function listedAfterSilence({ programs }: LabView): boolean {
-  return programs.some(
-    (one) => ran(one, GET_NODES) && secondsDown(one.scene, 'lb') >= SILENT_SECONDS,
-  );
-}

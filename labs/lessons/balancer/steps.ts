@@ -16,12 +16,11 @@ import {
   shown,
   typed,
 } from '../kit/tasks/index.ts';
-import { backends, frozenAndListed, listedWhileFrozen, onlyTwoStopped } from './backends.ts';
+import { backends, frozenAndListed, onlyTwoStopped } from './backends.ts';
 import {
   evictedPods,
   isLate,
   kubectlFails,
-  listedAfterSilence,
   silentWorkers,
   siteLost,
   siteResponds,
@@ -116,7 +115,6 @@ export const lab = declareLab({
       title: 'Freeze an API server',
       highlight: ['cp-2/kube-apiserver'],
       focus: ['kube-apiserver', 'haproxy', 'kubelet'],
-      formerGoal: listedWhileFrozen,
       essentialAction: '-STOP',
       asserts: [
         some('component', { name: 'kube-apiserver', status: 'frozen' }),
@@ -167,7 +165,6 @@ export const lab = declareLab({
       highlight: ['lb'],
       focus: ['kube-apiserver', 'haproxy', 'kubelet'],
       breaks: /^lb/,
-      formerGoal: listedAfterSilence,
       essentialAction: 'power-off lb',
       tasks: [
         {

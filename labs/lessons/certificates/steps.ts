@@ -491,7 +491,6 @@ export const lab = declareLab({
           prints: 'etcd-ca',
           marks: ['etcd-ca'],
           check: reached(checkIssuer),
-          isAdded: true,
         },
       ],
       done: 'the three CAs last ten years, but the certificates they signed last only one.',
@@ -548,10 +547,6 @@ export const lab = declareLab({
         unexpired,
         briefly(condition('`kubeadm.yaml` and `node.yaml` from the previous step', isPrepared)),
       ],
-      formerGoal: (view) =>
-        checkCertificates(view) === undefined &&
-        checkUploaded(view) === undefined &&
-        view.programs.some((one) => one.code === 0 && onlyByIp(one) === undefined),
       essentialAction: 'phase certs apiserver',
       tasks: [
         {

@@ -148,7 +148,6 @@ export const lab = declareLab({
           prints: 'Deployment/shop',
           marks: ['Deployment/shop'],
           check: look('replicasets/shop-*', facts.owner, { isAnyEnough: true }),
-          isAdded: true,
         },
       ],
       done: 'the Deployment controller reverted your change.',
@@ -294,7 +293,6 @@ export const lab = declareLab({
           prints: 'for 300s',
           marks: ['unreachable:NoExecute op=Exists for 300s'],
           check: look('pods/web-1', tolerance),
-          isAdded: true,
         },
         {
           id: 'wait',

@@ -18,9 +18,7 @@ const recovered: StateCheck = {
   ...poweredOn,
   judge(view, since) {
     const verdict = poweredOn.judge(view, since);
-    // Earlier labs and teams' pages could pass the step with the power alone.
-    const isLenient = view.hasExactEdgeCases === false || view.needsEveryTask === false;
-    if (verdict !== 'done' || isLenient || serving.judge(view, since) === 'done') return verdict;
+    if (verdict !== 'done' || serving.judge(view, since) === 'done') return verdict;
     return waiting('`cp-1` is on. Watch what happens to its components.');
   },
 };

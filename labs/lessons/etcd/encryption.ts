@@ -13,7 +13,7 @@ import {
   type Since,
 } from '../kit/tasks/index.ts';
 import { parseValue } from './flag.ts';
-import { GET_KEY, SAFE } from './keys.ts';
+import { SAFE } from './keys.ts';
 
 export const CONFIG = '/etc/kubernetes/pki/enc.yaml';
 export const PROVIDER_FLAG = `--encryption-provider-config=${CONFIG}`;
@@ -73,8 +73,4 @@ export function checkRewritten(view: LabView, { programs }: Since): string | Mis
     left &&
     otherTarget(`\`${left.metadata.name}\` is still unencrypted. Add \`-A\` to get every Secret.`)
   );
-}
-
-export function wasSeenEncrypted({ programs }: LabView): boolean {
-  return programs.some((one) => hasRun(one, GET_KEY) && one.output.includes('k8s:enc:'));
 }

@@ -2,7 +2,6 @@
 import type { ConfigMap } from '../../cluster/api/index.ts';
 import { findObject } from '../kit/checks/checks.ts';
 import { matches, ran, requested } from '../kit/checks/programs.ts';
-import type { LabView } from '../kit/definition/lesson.ts';
 import {
   anyOf,
   exists,
@@ -107,8 +106,3 @@ export const shopMissed = anyOf(
   sent('get', 'configmaps/shop', { status: 404 }),
   sent('get', 'configmaps/shop'),
 );
-
-/** One read shows both the key and its value, and the step was released with only that. */
-export function wasShopRead({ programs }: LabView): boolean {
-  return programs.some((one) => ran(one, GET_KEY) && one.output.includes('"name":"shop"'));
-}

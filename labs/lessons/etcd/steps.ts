@@ -56,7 +56,6 @@ export const lab = declareLab({
       highlight: ['etcd'],
       focus: STORAGE,
       starts: [starts.shopAsSpecified],
-      formerGoal: keys.wasShopRead,
       essentialAction: 'create configmap',
       tasks: [
         {
@@ -124,7 +123,6 @@ export const lab = declareLab({
           marks: ['hunter2'],
           isKeyMoment: true,
           check: keys.decoded,
-          isAdded: true,
         },
       ],
       done: 'the Secret is stored unencrypted. Base64 is only an encoding.',
@@ -212,7 +210,6 @@ export const lab = declareLab({
           prints: 'Avail',
           marks: ['1%'],
           check: quota.diskSpace,
-          isAdded: true,
         },
         {
           id: 'delete',
@@ -326,7 +323,6 @@ export const lab = declareLab({
       focus: STORAGE,
       starts: [...starts.withRoom, starts.safeExists, starts.keyInstalled],
       needs: [quota.hasRoom, ...encryption.needs],
-      formerGoal: encryption.wasSeenEncrypted,
       essentialAction: 'kubectl replace',
       tasks: [
         {

@@ -1,8 +1,7 @@
 /* The guided steps' checks. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import { countMembersDown, countPoweredOff, inspectedThenReached } from '../kit/checks/checks.ts';
-import { GET_NODES, ran } from '../kit/checks/programs.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
+import { countMembersDown, countPoweredOff } from '../kit/checks/checks.ts';
+import { ran } from '../kit/checks/programs.ts';
 import { output, provided, waitUntil, type RunCheck, type StateCheck } from '../kit/tasks/index.ts';
 
 const isWhole = (at: Scene): boolean => countMembersDown(at) + countPoweredOff(at) === 0;
@@ -43,16 +42,3 @@ export const allHealthy: StateCheck = waitUntil(
 );
 
 /* The goals that these steps had before they were checklists. */
-
-export function listedWithoutMember({ programs }: LabView): boolean {
-  return programs.some(
-    (one) =>
-      ran(one, GET_NODES) && countPoweredOff(one.scene) === 0 && countMembersDown(one.scene) === 1,
-  );
-}
-
-export function listedAndRecovered(view: LabView): boolean {
-  const lost = view.programs.findIndex(({ scene }) => countMembersDown(scene) >= 2);
-  const isLook = (one: ProgramRun, at: number): boolean => at >= lost && ran(one, GET_NODES);
-  return lost !== -1 && inspectedThenReached(view, isLook, isWhole);
-}

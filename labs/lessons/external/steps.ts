@@ -18,15 +18,7 @@ import {
   secondsDown,
   waitUntil,
 } from '../kit/tasks/index.ts';
-import {
-  allHealthy,
-  countHostsOff,
-  etcdServers,
-  listedAndRecovered,
-  listedWithoutMember,
-  members,
-  noLeader,
-} from './failures.ts';
+import { allHealthy, countHostsOff, etcdServers, members, noLeader } from './failures.ts';
 import { checkShrunk } from './your-turn.ts';
 
 const NODES = 'kubectl get nodes';
@@ -113,7 +105,6 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
       inside: 'etcd',
       starts: [off('cp-1'), off('cp-2')],
-      formerGoal: listedWithoutMember,
       essentialAction: 'power-off etcd-1',
       asserts: [exactly(1, 'host', { role: 'etcd', isOn: false }), ...API_SERVERS_SERVE],
       tasks: [
@@ -202,7 +193,6 @@ export const lab = declareLab({
           marks: ['etcdserver: no leader'],
           isKeyMoment: true,
           check: noLeader,
-          isAdded: true,
         },
       ],
       done: 'without an etcd quorum, none of the API servers can serve requests.',
@@ -215,7 +205,6 @@ export const lab = declareLab({
       starts: [off('etcd-1'), off('etcd-2')],
       needs: [condition('two etcd hosts off', ({ scene }) => countHostsOff(scene) >= 2, 'power')],
       breaks: /^etcd-\d$/,
-      formerGoal: listedAndRecovered,
       essentialAction: 'power-on etcd-2',
       asserts: [hasQuorum(true), ...API_SERVERS_SERVE],
       tasks: [

@@ -17,7 +17,6 @@ import {
   waitUntil,
 } from '../kit/tasks/index.ts';
 import { crashingPod, hasLooped } from './crash-loop.ts';
-import * as former from './former-goals.ts';
 import {
   hasEvicted,
   reachEvicted,
@@ -61,7 +60,6 @@ export const lab = declareLab({
       highlight: ['kubelet'],
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [keptIfWorking(deploymentSpec('shop', 'nginx', 3)), noUnspreadDeployment],
-      formerGoal: former.listedReplicas,
       essentialAction: 'create deployment',
       tasks: [
         {
@@ -143,7 +141,6 @@ export const lab = declareLab({
       focus: ['kube-apiserver'],
       starts: [keyExists('/registry/pods/default/crash', RUN_CRASH)],
       needs: [exists('pods/crash')],
-      formerGoal: former.sawContainers,
       essentialAction: 'kubectl delete pod kube-apiserver',
       tasks: [
         {
@@ -206,7 +203,6 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [answering],
       needs: [exists('pods/web-1')],
-      formerGoal: former.reachedSilentNode,
       essentialAction: 'stop kubelet',
       repeats: {
         lab: 'essentials-worker-nodes',
@@ -253,7 +249,6 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'kubelet', 'pods'],
       starts: [spread, stopped('worker-1', 'kubelet')],
       needs: [condition('`shop` replicas on both workers', isSpread), kubeletStopped],
-      formerGoal: former.reachedEvictedPod,
       essentialAction: 'curl',
       tasks: [
         {

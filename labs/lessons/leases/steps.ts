@@ -54,7 +54,6 @@ export const lab = declareLab({
           prints: 'leaseDurationSeconds',
           marks: ['holderIdentity: cp-1', 'leaseDurationSeconds: 15'],
           check: duration,
-          isAdded: true,
         },
       ],
       done: 'the Lease holder is the leader, and the other two are on standby.',

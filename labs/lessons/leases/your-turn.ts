@@ -21,8 +21,7 @@ export function checkFasterFailover(view: LabView): string | undefined {
     const names = slow.map(({ name }) => `\`${name}\``).join(', ');
     return `Failover would still take too long with the leader on ${names}.`;
   }
-  // Labs saved before this was checked keep the result that they had.
-  const overlap = view.needsEveryTask && nodes.map((node) => findOverlap(view, node)).find(Boolean);
+  const overlap = nodes.map((node) => findOverlap(view, node)).find(Boolean);
   if (overlap) return overlap;
   const lease = findObject(view, '/registry/leases/kube-system/kube-controller-manager');
   const hasLeader = nodes.some(({ pods }) => pods.some(({ manager }) => manager?.isLeader));

@@ -185,7 +185,6 @@ export const lab = declareLab({
           marks: ['0/1     Running   0'],
           isKeyMoment: true,
           check: seeNotReady,
-          isAdded: true,
         },
         {
           id: 'request',
@@ -370,7 +369,6 @@ export const lab = declareLab({
             'The hook takes a minute. You can skip ahead.',
             gone('pods/shop'),
           ),
-          isAdded: true,
         },
       ],
       done: 'the endpoint stopped being ready while the container was still running.',

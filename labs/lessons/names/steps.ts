@@ -363,7 +363,6 @@ export const lab = declareLab({
           prints: 'Welcome to nginx!',
           marks: ['<title>Welcome to nginx!</title>'],
           check: network.reachesPodOnNode,
-          isAdded: true,
         },
         {
           id: 'condition',
@@ -374,7 +373,6 @@ export const lab = declareLab({
           marks: ['cni plugin not initialized'],
           isKeyMoment: true,
           check: network.kubeletReport,
-          isAdded: true,
         },
         {
           id: 'restore',

@@ -1,7 +1,7 @@
 /* Checks for the steps that cause the overload, and trace it to its client. */
 import type { KubeObject, Pod } from '../../cluster/api/index.ts';
 import { listObjects } from '../kit/checks/api-objects.ts';
-import { ran, requested } from '../kit/checks/programs.ts';
+import { requested } from '../kit/checks/programs.ts';
 import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import {
   anyOf,
@@ -17,11 +17,9 @@ import { AGENT, countAgents, findAgent, programsSince } from './clients.ts';
 import { isUnrestricted } from './containment.ts';
 
 export const SCRAPE = /(kubectl|curl) .*\/metrics/;
-const READ_STATUS = /kubectl (describe|get .*(yaml|json|apiserver))|crictl .*\binspect\b/;
 /** The filter by time in audit.sh isn't the reader's own search. */
 const SEARCH = /(jq|grep|awk) (?!-c --arg since )/;
 const AUDIT_FILE = /audit\.(log|sh)\b/;
-const AUDIT_ENTRY = /auditID|system:serviceaccount:/;
 
 const hasCrash = (view: LabView): boolean =>
   listObjects<Pod>(view, '/registry/pods/kube-system/kube-apiserver-').some(wasOomKilled);
@@ -80,12 +78,6 @@ export const foundOomKill = anyOf(
   showsOomKill,
 );
 
-export function hasReadStatus(view: LabView): boolean {
-  return (
-    hasCrash(view) && programsSince(view, findAgent(view)).some((one) => ran(one, READ_STATUS))
-  );
-}
-
 export const collected: StateCheck = {
   judge(view) {
     const log = view.file?.('workstation', '/root/audit.log');
@@ -143,14 +135,4 @@ function wasOomKilled({ status }: Pod): boolean {
   return (status?.containerStatuses ?? []).some(({ lastState, state }) =>
     [lastState, state].some((one) => one?.terminated?.reason === 'OOMKilled'),
   );
-}
-
-export function findSearches(view: LabView): ProgramRun[] {
-  const since = programsSince(view, findAgent(view));
-  const reads = since.filter(({ command }) => AUDIT_FILE.test(command));
-  // The search may name the log itself, share a pipeline with what does, or get it on stdin.
-  const hasLog = ({ atUs, output, startedUs }: ProgramRun): boolean =>
-    reads.some((read) => read.startedUs <= atUs && read.atUs >= startedUs) ||
-    AUDIT_ENTRY.test(output);
-  return since.filter((one) => ran(one, SEARCH) && hasLog(one));
 }

@@ -42,8 +42,7 @@ export function checkContained(view: LabView): string | Miss | undefined {
   if (problem) return problem;
   const ready = countServing(view.scene, 'kube-apiserver');
   if (ready < 3) return waiting(`Ready API servers: ${ready} of 3. Wait for the rest.`);
-  const isSettling =
-    view.needsEveryTask && ageSeconds(view, schemaOf(view, AGENT)) < SETTLE_SECONDS;
+  const isSettling = ageSeconds(view, schemaOf(view, AGENT)) < SETTLE_SECONDS;
   return isSettling
     ? waiting('Lists that are already running can still crash a server.')
     : undefined;

@@ -13,15 +13,12 @@ import {
   typed,
   type Task,
 } from '../kit/tasks/index.ts';
-import { AGENT, DAEMON_SET, findAgent, REPORTER } from './clients.ts';
+import { AGENT, DAEMON_SET, REPORTER } from './clients.ts';
 import {
   canCrash,
   collected,
   countedByUser,
-  findScrapes,
-  findSearches,
   foundOomKill,
-  hasReadStatus,
   listedEveryPod,
   listedPods,
   readEntry,
@@ -110,7 +107,6 @@ export const lab = declareLab({
       ...inApiServer,
       focus: ['kube-apiserver', 'haproxy'],
       starts: [withDefaults(AGENT)],
-      formerGoal: (view) => findScrapes(view, findAgent(view)).length > 0,
       essentialAction: 'kubectl apply',
       tasks: [
         {
@@ -155,7 +151,6 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy'],
       starts: [withDefaults(AGENT), flooding, outage],
       needs: [condition('`node-agent` flooding the API', canCrash)],
-      formerGoal: hasReadStatus,
       essentialAction: 'kubectl describe',
       tasks: [
         {
@@ -180,7 +175,6 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'haproxy'],
       starts: [flooding, outage],
       needs: [exists(DAEMON_SET)],
-      formerGoal: (view) => findSearches(view).length > 0,
       essentialAction: 'jq',
       tasks: [
         {

@@ -145,7 +145,6 @@ export const lab = declareLab({
           prints: 'shop-',
           marks: ['ENDPOINTS'],
           check: look('endpointslices/shop-*', endpoints),
-          isAdded: true,
         },
       ],
       done: 'the cluster IP exists as rules, with one chain per endpoint.',

@@ -81,7 +81,7 @@ export const smallestQuorum: StateCheck = {
         'All three members are running, but two are already a quorum. Stop one of them again.',
       );
     }
-    return view.needsEveryTask !== false && mayStartAnother(view) ? waiting() : 'done';
+    return mayStartAnother(view) ? waiting() : 'done';
   },
 };
 

@@ -1,4 +1,3 @@
-import { wasRun } from '../kit/checks/programs.ts';
 import type { ChecklistTask } from '../kit/definition/steps.ts';
 import { keyExists, stopped } from '../kit/starts/starts.ts';
 import { declareLab, goal, partition, shown } from '../kit/tasks/index.ts';
@@ -13,7 +12,6 @@ import {
   localRead,
   memberStopped,
   smallestQuorum,
-  STATUS,
   statuses,
   timedOut,
   twoDown,
@@ -48,7 +46,6 @@ export const lab = declareLab({
       id: 'leader',
       title: 'Find the leader',
       breaks: ANY_MEMBER,
-      formerGoal: (view) => wasRun(view, STATUS),
       essentialAction: 'endpoint status',
       tasks: [
         {
@@ -254,7 +251,6 @@ export const lab = declareLab({
           prints: 'back',
           marks: ['back'],
           check: isolatedRead,
-          isAdded: true,
         },
       ],
       done: 'only the majority side of the partition accepts writes.',

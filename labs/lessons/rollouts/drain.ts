@@ -1,7 +1,6 @@
 /* The steps in which a PodDisruptionBudget first blocks a drain, and then paces it. */
 import type { ObjectSnapshot } from '../../observers/scene-shape.ts';
 import { desiredReplicas, findObject } from '../kit/checks/checks.ts';
-import { wasRun } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { exists, provided, ran, reached, type Fact } from '../kit/tasks/index.ts';
 
@@ -88,8 +87,3 @@ export const finished = provided(
 export const uncordoned = exists('nodes/worker-1', ({ spec }) =>
   spec?.['unschedulable'] ? '' : undefined,
 );
-
-export function wasDrainedWithinBudget(view: LabView): boolean {
-  const isRelaxed = findBudgets(view).some((budget) => countSpare(budget, view) === 1);
-  return isRelaxed && wasRun(view, /kubectl drain (?!.*--disable-eviction).*\bworker-1\b/);
-}

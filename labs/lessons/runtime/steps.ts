@@ -67,7 +67,6 @@ export const lab = declareLab({
           marks: ['docker: command not found'],
           check: triedDocker,
           isOptional: true,
-          isAdded: true,
         },
         {
           id: 'crictl',
@@ -86,7 +85,6 @@ export const lab = declareLab({
           command: 'ssh cp-1 crictl ps',
           prints: 'kube-apiserver',
           check: findApiServer,
-          isAdded: true,
         },
       ],
       done: '`crictl` lists containers by asking the runtime directly.',
@@ -113,7 +111,6 @@ export const lab = declareLab({
             'You can skip ahead.',
             waitUntil(hasCrashed),
           ),
-          isAdded: true,
         },
         {
           id: 'kubectl',
@@ -290,7 +287,6 @@ export const lab = declareLab({
           marks: ['NotReady'],
           isKeyMoment: true,
           check: seeNotReady,
-          isAdded: true,
         },
         {
           id: 'start',
@@ -298,7 +294,6 @@ export const lab = declareLab({
           hint: 'Use `systemctl start`.',
           ...typed('ssh worker-1 systemctl start containerd', 15),
           check: component('containerd', 'running', 'worker-1'),
-          isAdded: true,
         },
       ],
       done: 'nginx kept serving requests while containerd was stopped.',

@@ -2,7 +2,6 @@
 import type { Scene } from '../../observers/scene-shape.ts';
 import { livePods } from '../kit/checks/api-objects.ts';
 import { desiredReplicas, findObject } from '../kit/checks/checks.ts';
-import { GET_PODS, ran } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { ensure } from '../kit/starts/starts.ts';
 import {
@@ -72,17 +71,6 @@ export function checkUncordoned(view: LabView, { programs }: Since): string | un
 export function checkRebalanced(view: LabView): string | Miss | undefined {
   if (countSmall(view.scene).every((count) => count > 0)) return undefined;
   return isOnWorker1(view) && countSmall(view.scene)[0] === 0 ? waiting() : '';
-}
-
-/** Whether the reader listed the pods after the uncordon, with all of them on one worker. */
-export function wasSeenCrowded({ programs }: LabView): boolean {
-  const at = programs.findLastIndex((one) => ran(one, /kubectl uncordon /));
-  return (
-    at !== -1 &&
-    programs
-      .slice(at)
-      .some((one) => ran(one, GET_PODS) && countSmall(one.scene).some((count) => count >= REPLICAS))
-  );
 }
 
 /** The running pods of `small` on each worker. */

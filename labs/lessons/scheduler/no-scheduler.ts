@@ -1,17 +1,11 @@
 /* Checks for a pod without a scheduler, and a pod that needs none. */
 import type { Pod } from '../../cluster/api/index.ts';
-import type { Scene } from '../../observers/scene-shape.ts';
-import { findPod, isReady, livePods } from '../kit/checks/api-objects.ts';
-import { podsNamed } from '../kit/checks/checks.ts';
-import { GET_PODS, ran, requested } from '../kit/checks/programs.ts';
-import type { LabView } from '../kit/definition/lesson.ts';
+import { findPod, isReady } from '../kit/checks/api-objects.ts';
+import { ran, requested } from '../kit/checks/programs.ts';
 import { exists, facts, look, miss, once, otherTarget, type RunCheck } from '../kit/tasks/index.ts';
-import { CREATE, findWritten } from './programs.ts';
 
 const again = (pod: string): string =>
   `Remove it with \`kubectl delete pod ${pod}\` and create it again.`;
-
-export const isGone = (scene: Scene): boolean => podsNamed(scene, 'kube-scheduler').length === 0;
 
 export const unscheduled = exists<Pod>('pods/lonely', ({ spec }) =>
   spec.nodeName ? `The pod already has a node. ${again('lonely')}` : undefined,
@@ -46,13 +40,3 @@ export const seenRunning = once(
   'It has a node, but it wasn’t running yet. Look again.',
   look('pods/placed', { ...facts.podStatus, shows: /\bRunning\b|condition met/ }),
 );
-
-export function wasPlacedAndListed(view: LabView): boolean {
-  const { programs } = view;
-  const at = programs.findLastIndex(
-    (one) => ran(one, CREATE) && findWritten(one, /nodeName/) && isGone(one.scene),
-  );
-  if (at === -1 || !programs.slice(at).some((one) => ran(one, GET_PODS))) return false;
-  const body = findWritten(programs[at]!, /nodeName/)!;
-  return livePods(view, '').some((pod) => isReady(pod) && body.includes(`"${pod.metadata.name}"`));
-}

@@ -1,13 +1,10 @@
 /* Checks for the step in which a pod's node selector matches no node, until one is labeled. */
 import type { Node, Pod } from '../../cluster/api/index.ts';
 import { findPod, isReady, listObjects } from '../kit/checks/api-objects.ts';
-import { GET_PODS, ran } from '../kit/checks/programs.ts';
+import { ran } from '../kit/checks/programs.ts';
 import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import { exists, facts, miss, waiting, type Miss, type StateCheck } from '../kit/tasks/index.ts';
-import { isGone } from './no-scheduler.ts';
-import { CREATE, findWritten } from './programs.ts';
 
-const SELECTOR = /nodeSelector|affinity/i;
 /** Captures the key and the value. */
 const LABEL = /kubectl label (?:no|nodes?)\b.*?\s([\w./-]+)=([\w.-]*)/;
 const TAINTED = miss('`cp-1` has the label now, but its taint still keeps the pod away.');
@@ -55,14 +52,4 @@ function explainMistake(program: ProgramRun, tainted: Miss | undefined): Miss | 
 /** For each program, the node label that it set. */
 function findLabels({ programs }: Pick<LabView, 'programs'>): (RegExpExecArray | undefined)[] {
   return programs.map((one) => (ran(one, LABEL) ? LABEL.exec(one.command)! : undefined));
-}
-
-export function wasLabeledAndListed(view: LabView): boolean {
-  const { programs, scene } = view;
-  const selectors = programs.map((one) => (ran(one, CREATE) && findWritten(one, SELECTOR)) || '');
-  const labeled = findLabels(view).findIndex((label) =>
-    selectors.some((one) => label && one.includes(label[1]!) && one.includes(label[2]!)),
-  );
-  const since = programs.slice(Math.max(selectors.findIndex(Boolean), labeled));
-  return !isGone(scene) && labeled !== -1 && since.some((one) => ran(one, GET_PODS));
 }

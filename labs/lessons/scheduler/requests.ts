@@ -2,7 +2,7 @@
 import type { Deployment } from '../../cluster/api/index.ts';
 import { isReady, livePods, readObject } from '../kit/checks/api-objects.ts';
 import { desiredReplicas } from '../kit/checks/checks.ts';
-import { GET_PODS, ran } from '../kit/checks/programs.ts';
+import { ran } from '../kit/checks/programs.ts';
 import type { LabView } from '../kit/definition/lesson.ts';
 import { ensure, type Start } from '../kit/starts/starts.ts';
 import {
@@ -99,11 +99,6 @@ export const counted = provided(
     ),
   ),
 );
-
-export function wasFilledAndListed({ programs }: LabView): boolean {
-  const at = programs.findIndex((one) => findWritten(one, WHOLE_CPU));
-  return at !== -1 && programs.slice(at).some((one) => ran(one, GET_PODS));
-}
 
 export const lowered = exists('deployments/big', (_, view, { programs }) => {
   const cpus = requestOf(view);

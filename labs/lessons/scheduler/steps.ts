@@ -139,7 +139,6 @@ export const lab = declareLab({
       focus: SCHEDULING,
       starts: [asSpecified(placedSpec), noScheduler, isLonelyUnplaced, hasLonely],
       needs: [stopped],
-      formerGoal: alone.wasPlacedAndListed,
       essentialAction: 'nodeName',
       tasks: [
         {
@@ -171,7 +170,6 @@ export const lab = declareLab({
       focus: SCHEDULING,
       starts: [asSpecified(pickySpec), noScheduler, hasLonely],
       needs: [stopped],
-      formerGoal: selector.wasLabeledAndListed,
       essentialAction: 'kubectl label',
       asserts: [some('pod', { app: 'picky', isRejected: true })],
       tasks: [
@@ -220,7 +218,6 @@ export const lab = declareLab({
       focus: SCHEDULING,
       keyView: 'workloads',
       starts: [asSpecified(deploymentSpec('big', 'nginx', 5))],
-      formerGoal: cpu.wasFilledAndListed,
       essentialAction: 'set resources',
       tasks: [
         {
@@ -311,7 +308,6 @@ export const lab = declareLab({
         asSpecified(deploymentSpec('small', 'nginx', 4)),
         ...cordon.starts,
       ],
-      formerGoal: cordon.wasSeenCrowded,
       essentialAction: 'create deployment',
       predictsReversal: true,
       asserts: [

@@ -1,16 +1,7 @@
 /* Checks for the steps that stop one component at a time: an etcd member, then an API server. */
 import type { Scene } from '../../observers/scene-shape.ts';
-import {
-  countInRotation,
-  countPoweredOff,
-  countServing,
-  findLoss,
-  inspectedThenReached,
-  staticPods,
-} from '../kit/checks/checks.ts';
+import { staticPods } from '../kit/checks/checks.ts';
 import { isNodeReady } from '../kit/checks/node-status.ts';
-import { GET_NODES, ran } from '../kit/checks/programs.ts';
-import type { LabView, ProgramRun } from '../kit/definition/lesson.ts';
 import {
   anyOf,
   explainFailure,
@@ -47,49 +38,6 @@ export function countStopped(scene: Scene, name: string): number {
 }
 
 /* The goals that these steps had before they were checklists. */
-
-export function listedWithoutMember(view: LabView): boolean {
-  return inspectedThenReached(
-    view,
-    (one) => ran(one, GET_NODES) && isOneMemberDown(one.scene),
-    (at) => isOneMemberDown(at) && countServing(at, 'etcd') === 2 && countInRotation(at) === 2,
-  );
-}
-
-export function listedWithMemberBack(view: LabView): boolean {
-  const { programs } = view;
-  const isShort = (program?: ProgramRun): boolean =>
-    program !== undefined && countServing(program.scene, 'etcd') < 3;
-  // Ignores a member that went down because its node was powered off. Later steps cover that.
-  const lost = programs.findIndex(
-    (one, at) => isShort(one) && !isShort(programs[at - 1]) && countPoweredOff(one.scene) === 0,
-  );
-  return listedAndRecovered(view, lost);
-}
-
-/** An API server also exits when it loses its etcd member, which doesn't count as stopping it. */
-export function listedWithoutServer({ programs }: LabView): boolean {
-  return programs.some(
-    (one) =>
-      ran(one, GET_NODES) &&
-      countServing(one.scene, 'etcd') === 3 &&
-      countStopped(one.scene, 'kube-apiserver') === 1,
-  );
-}
-
-/** `lost` is the index of the first program that ended during the failure. */
-export function listedAndRecovered(view: LabView, lost: number): boolean {
-  const isLook = (program: ProgramRun, at: number): boolean =>
-    at >= lost &&
-    ran(program, GET_NODES) &&
-    countPoweredOff(program.scene) + countStopped(program.scene, 'etcd') === 0;
-  return lost !== -1 && inspectedThenReached(view, isLook, (at) => findLoss(at) === undefined);
-}
-
-function isOneMemberDown(at: Scene): boolean {
-  const isDown = countStopped(at, 'etcd') === 1 || countServing(at, 'etcd') === 2;
-  return isDown && countPoweredOff(at) === 0;
-}
 
 export const listedNotReady = once(
   (view) => !isNodeReady(view, 'cp-2'),

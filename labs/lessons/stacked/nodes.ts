@@ -1,6 +1,6 @@
 /* Checks for the steps that power off whole control-plane nodes, and that replace one. */
 import { countPoweredOff, findLoss, staticPods, withManifestHint } from '../kit/checks/checks.ts';
-import { failed, GET_NODES, ran } from '../kit/checks/programs.ts';
+import { failed } from '../kit/checks/programs.ts';
 import type { LabView, ListedMember } from '../kit/definition/lesson.ts';
 import { ensure, type Start } from '../kit/starts/starts.ts';
 import {
@@ -13,7 +13,7 @@ import {
   waitUntil,
 } from '../kit/tasks/index.ts';
 import type { RunCheck, StateCheck } from '../kit/tasks/index.ts';
-import { countStopped, listedAndRecovered } from './components.ts';
+import { countStopped } from './components.ts';
 
 export const NEW_PEER = 'https://10.0.0.24:2380';
 const SERVER = 'kube-apiserver';
@@ -104,21 +104,3 @@ function findFourthVoter({ scene }: LabView): string | undefined {
 }
 
 /* The goals that these steps had before they were checklists. */
-
-export function listedWithOneOff({ programs }: LabView): boolean {
-  return programs.some(
-    (one) =>
-      ran(one, GET_NODES) &&
-      countPoweredOff(one.scene) === 1 &&
-      countStopped(one.scene, SERVER) === 0,
-  );
-}
-
-export function failedWithTwoOff({ programs }: LabView): boolean {
-  return programs.some((one) => failed(one, GET_NODES) && countPoweredOff(one.scene) === 2);
-}
-
-export function listedWithBothBack(view: LabView): boolean {
-  const lost = view.programs.findIndex(({ scene }) => countPoweredOff(scene) >= 2);
-  return listedAndRecovered(view, lost);
-}

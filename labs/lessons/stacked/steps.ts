@@ -19,20 +19,9 @@ import {
   toHost,
   typed,
 } from '../kit/tasks/index.ts';
-import {
-  controlPlanePods,
-  etcdHealth,
-  listedNotReady,
-  listedReady,
-  listedWithMemberBack,
-  listedWithoutMember,
-  listedWithoutServer,
-} from './components.ts';
+import { controlPlanePods, etcdHealth, listedNotReady, listedReady } from './components.ts';
 import {
   allBack,
-  failedWithTwoOff,
-  listedWithBothBack,
-  listedWithOneOff,
   memberAdded,
   memberRemoved,
   membersListed,
@@ -102,7 +91,6 @@ export const lab = declareLab({
       title: 'Stop one etcd member',
       highlight: ['cp-2/etcd'],
       focus: ['kube-apiserver', 'etcd', 'haproxy', 'kubelet'],
-      formerGoal: listedWithoutMember,
       essentialAction: 'etcd.yaml',
       asserts: [
         some('component', { host: 'cp-2', name: 'etcd', status: 'stopped' }),
@@ -140,7 +128,6 @@ export const lab = declareLab({
       focus: ['kube-apiserver', 'etcd', 'haproxy', 'kubelet'],
       inside: 'etcd',
       starts: [manifestMoved('cp-2', 'etcd')],
-      formerGoal: listedWithMemberBack,
       essentialAction: 'etcd.yaml',
       asserts: [
         none('component', { name: 'etcd', isWorking: false }),
@@ -181,7 +168,6 @@ export const lab = declareLab({
       title: 'Stop one API server',
       highlight: ['cp-1/kube-apiserver'],
       focus: ['kube-apiserver', 'etcd', 'haproxy'],
-      formerGoal: listedWithoutServer,
       essentialAction: 'manifests/kube-apiserver.yaml',
       asserts: [
         some('component', { name: 'kube-apiserver', status: 'stopped' }),
@@ -231,7 +217,6 @@ export const lab = declareLab({
         ),
         manifestMoved('cp-1', 'kube-apiserver'),
       ],
-      formerGoal: listedWithOneOff,
       essentialAction: 'power-off',
       repeats: { lab: 'essentials-stacked', step: 'stacked', whatIsNew: 'why you run three nodes' },
       asserts: [
@@ -276,7 +261,6 @@ export const lab = declareLab({
       // Its own topic, so that it has to last while the second node is off.
       needs: [{ ...power('off', 'cp-3'), topic: 'cp-3' }],
       breaks: /kube-apiserver$/,
-      formerGoal: failedWithTwoOff,
       essentialAction: 'power-off',
       repeats: { lab: 'essentials-stacked', step: 'stacked', whatIsNew: 'etcd’s own status' },
       asserts: [
@@ -339,7 +323,6 @@ export const lab = declareLab({
         ),
       ],
       breaks: /^cp-\d$/,
-      formerGoal: listedWithBothBack,
       essentialAction: 'power-on cp-3',
       asserts: [hasQuorum(true), ...API_SERVERS_SERVE],
       tasks: [

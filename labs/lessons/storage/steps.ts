@@ -152,7 +152,6 @@ export const lab = declareLab({
           hint: 'Use `kubectl scale deployment`, with `-n kube-system`.',
           ...typed(scaleProvisioner(0), 10),
           check: claims.provisionerStopped,
-          isAdded: true,
         },
         {
           id: 'apply',
@@ -170,7 +169,6 @@ export const lab = declareLab({
           marks: ['ExternalProvisioning', "external provisioner 'lab.example.com/local'"],
           isKeyMoment: true,
           check: look(claims.CACHE_DATA, claims.waitsForProvisioner),
-          isAdded: true,
         },
         {
           id: 'scale-up',
@@ -226,7 +224,6 @@ export const lab = declareLab({
           marks: ['kubernetes.io/hostname in [worker-1]'],
           isKeyMoment: true,
           check: look('persistentvolumes', claims.location, { isAnyEnough: true }),
-          isAdded: true,
         },
       ],
       done: 'the new pod mounted the same volume.',
@@ -272,7 +269,6 @@ export const lab = declareLab({
           marks: ['2'],
           isKeyMoment: true,
           check: redis.takesOrder,
-          isAdded: true,
         },
       ],
       done: 'the replacement has the same name and the same claim.',
@@ -353,7 +349,6 @@ export const lab = declareLab({
           prints: '3',
           marks: ['3'],
           check: advising((view) => failure.awaitMove(view, 'db-0'), redis.takesOrder),
-          isAdded: true,
         },
         {
           id: 'old-container',
@@ -368,7 +363,6 @@ export const lab = declareLab({
           marks: ['3'],
           isKeyMoment: true,
           check: failure.askedOldContainer,
-          isAdded: true,
         },
       ],
       done: '`db-0` was replaced without waiting for its old container to stop.',
@@ -409,7 +403,6 @@ export const lab = declareLab({
         {
           id: 'on',
           ...powerTask('on', ['worker-1'], 'The node is repaired. Power it on.'),
-          isAdded: true,
         },
         {
           id: 'untaint',
@@ -417,7 +410,6 @@ export const lab = declareLab({
           hint: 'Repeat the command with only the taint’s key, and a `-` after it.',
           ...typed(`${TAINT}-`, 15),
           check: failure.untainted,
-          isAdded: true,
         },
       ],
       done: '`db-1` moved to `worker-2` once the old one couldn’t write any more.',

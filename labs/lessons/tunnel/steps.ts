@@ -1,5 +1,4 @@
 import { requests, some } from '../../observers/account/facts.ts';
-import { wasRun } from '../kit/checks/programs.ts';
 import { asSpecified, deploymentSpec, keptIfWorking, serviceSpec } from '../kit/starts/specs.ts';
 import { answering, ensure, keyExists } from '../kit/starts/starts.ts';
 import {
@@ -81,7 +80,6 @@ export const lab = declareLab({
           marks: ['default_web-1'],
           isKeyMoment: true,
           check: logs.logDirectory,
-          isAdded: true,
         },
       ],
       done: 'the log is a file on the pod’s node.',
@@ -94,8 +92,6 @@ export const lab = declareLab({
       highlight: ['Pod/web-1'],
       focus: ['kube-apiserver', 'kubelet', 'tunnel', 'pods'],
       starts: [answering],
-      formerGoal: (view) =>
-        wasRun(view, /kubectl logs .*--v=[6-9]/) && wasRun(view, /kubectl exec /),
       essentialAction: '-v=6',
       tasks: [
         {
@@ -157,7 +153,6 @@ export const lab = declareLab({
           marks: ['worker-1   Ready'],
           isKeyMoment: true,
           check: firewall.statusAfterGrace,
-          isAdded: true,
         },
         {
           id: 'unblock',
@@ -165,7 +160,6 @@ export const lab = declareLab({
           hint: 'The rest of the command stays the same.',
           command: rule('-D', '-j DROP'),
           check: firewall.unblocked,
-          isAdded: true,
         },
       ],
       done: 'the node stayed `Ready` while `kubectl logs` timed out.',
@@ -318,12 +312,10 @@ export const lab = declareLab({
           marks: ['GET / HTTP/1.1'],
           isKeyMoment: true,
           check: logs.logOnNode,
-          isAdded: true,
         },
         {
           id: 'start',
           ...manifestTask('start', 'kube-apiserver', 'Start the API server again.'),
-          isAdded: true,
         },
       ],
       done: '`kubectl logs` failed, but the log was still on the node.',

@@ -219,7 +219,6 @@ export const lab = declareLab({
           command: 'curl POD_IP',
           solution: [SAVE_IP, 'curl $ip'],
           check: curledPod,
-          isAdded: true,
         },
         { id: 'stop', ...manifestTask('stop', 'kube-apiserver', 'Stop `kube-apiserver`.') },
         {

@@ -127,7 +127,7 @@ export function checkFollows(site: Website, view: LabView): string | undefined {
     return `${stale} Does a change to the Deployment trigger a reconcile?`;
   }
   if (reported.observedGeneration !== metadata.generation) return SET_GENERATION;
-  if (view.needsEveryTask !== false && !hasFollowedDeployment(site, view)) {
+  if (!hasFollowedDeployment(site, view)) {
     return (
       'The status is correct, but a restart or an edit refreshes it too. Delete a `hello` pod. ' +
       'If `readyReplicas` doesn’t dip, your operator isn’t watching Deployments.'

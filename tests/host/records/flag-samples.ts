@@ -34,14 +34,11 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   hasFullValidation: ['f550f549/generation-4-commands', 'maxSurge'],
   hasExactTools: ['f550f549/generation-4-commands', 'source <('],
   hasKubectlAlias: ['f5285fa0/generation-4-alias', 'k version'],
-  judgesEachProgram: ['f550f549/generation-4', 'grep NotReady'],
-  needsEveryTask: ['aca8c186/halfway-stacked', 'kube-apiserver.yaml'],
   hasStartupChecks: ['c46381be/generation-5', 'command failed'],
   enforcesMounts: ['c46381be/generation-5', 'pgrep kube-scheduler'],
   hasPairedFields: ['c46381be/generation-5', 'podCIDR'],
   hasExactFirewall: ['c46381be/generation-5-firewall', 'grep 10.0.0.10'],
   expandsNestedAliases: ['c46381be/generation-5', 'k get $('],
-  keepsWorkAhead: ['ee9f1209/generation-6', 'auth whoami'],
   tcpNeedsAcks: ['7326e937/generation-6-firewall', 'etcdctl put'],
   hasDebugTools: ['16b888d43/generation-7-debug-tools', 'netstat'],
   hasFullProbes: ['a4fd99da/generation-7-probes', 'grep Running'],
@@ -54,10 +51,3 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   hasRuleFiles: ['3cefc79eb/generation-8-rules', 'mkdir rules'],
   createsRegistrySecrets: ['e83553bdb/generation-8-registry-secret', 'docker-registry'],
 };
-
-/** For these, the command passes another step, and its exit status stays the same. */
-export const STEP_FLAGS: readonly Flag[] = [
-  'judgesEachProgram',
-  'needsEveryTask',
-  'keepsWorkAhead',
-];

@@ -4,8 +4,7 @@ import { defaultSettings, generations } from '../../../labs/cluster/kernel/index
 import { startingCluster } from '../../../labs/host/records/index.ts';
 import { generationOf } from '../../../labs/topology/generations.ts';
 import { sampled } from '../../sampling.ts';
-import { DATA, flagSamples, STEP_FLAGS, type Flag } from './flag-samples.ts';
-import { observeOutcome } from './outcome.ts';
+import { DATA, flagSamples, type Flag } from './flag-samples.ts';
 import { readJson, type Sample } from './sample-files.ts';
 import { sampleFiles } from './sample-sets.ts';
 import { readSavedLab, replaySavedLab } from './saved-lab.ts';
@@ -38,13 +37,10 @@ describe.each(flags)('the sample for %s', (flag) => {
 
   it('ends differently without the flag', async () => {
     const { at, code, generation, saved } = await readSampleOf(flag);
-    const before =
-      STEP_FLAGS.includes(flag) && observeOutcome((await replaySavedLab(saved)).session);
     const old = generation[flag];
     onTestFinished(() => void Object.assign(generation, { [flag]: old }));
     Object.assign(generation, { [flag]: defaultSettings[flag] });
     const { report, session } = await replaySavedLab(saved);
-    if (before) return expect(observeOutcome(session).steps).not.toBe(before.steps);
     expect(session.commands[at]?.code).not.toBe(code);
     expect(report.divergence).toBeDefined();
   });

@@ -17,7 +17,7 @@ import { toLesson } from '../../../labs/lessons/kit/teams/team.ts';
 import { generationOf } from '../../../labs/topology/generations.ts';
 import { parseRecord, type LabRecord } from '../../../src/lab/session/records/record-format.ts';
 import { incident as teamIncident } from '../../team/kept/incidents/checkout-down.ts';
-import { lesson as teamLesson } from '../../team/kept/labs/silent-worker/lesson.ts';
+import { lesson as pinnedLesson } from '../../team/kept/9e5be51b/labs/silent-worker/lesson.ts';
 import { run } from './terminal.ts';
 
 const NEW_LABS = '3.6';
@@ -89,6 +89,8 @@ describe('a course lab', () => {
 });
 
 describe('a team’s', () => {
+  const { clusterGeneration: _, ...teamLesson } = pinnedLesson;
+
   it('lab keeps etcd 3.5 until it opts in, and so do its saved runs afterwards', () => {
     const optedIn = toLesson('team/own', { ...teamLesson, clusterGeneration: 2 });
     expect(etcdOf(toLesson('team/own', teamLesson))).toBe('3.5');

@@ -72,14 +72,8 @@ export interface LabView {
   readonly modifiedAt?: (host: string, path: string) => number | undefined;
   /** The Kubernetes releases of the lab's generation, oldest first. */
   readonly versions?: readonly string[];
-  /** False on a team's page, and in a lab from before checklists. See `Step.formerGoal`. */
-  readonly needsEveryTask?: boolean;
-  /** False before generation 7, where finishing a skipped step restarts the next one. */
-  readonly keepsWorkAhead?: boolean;
-  /** False before generation 8, where a mistyped resource type counts as an answer from the API. */
-  readonly hasExactEdgeCases?: boolean;
-  /** Set while a lab that an earlier release saved is judged as that release did. */
-  readonly acceptsOtherTargets?: true;
+  /** Set on a team's page, which has no button that sets a step up. */
+  readonly hasNoSetup?: true;
   /** The step that the reader last had set up, and so is known to be working on. */
   readonly chosenStep?: string | undefined;
   /** In a Markdown lab: the message of a step whose shell check hasn't passed yet. */

@@ -181,17 +181,4 @@ export interface LessonText {
 }
 
 /** `LessonText` for a team's lab, whose id comes from its folder name. */
-export type TeamLessonText = ProfileOrOutfit<Omit<LessonText, 'id'>>;
-
-interface HasProfile {
-  readonly profile: ProfileName;
-}
-
-/** Earlier releases called the `profile` field `outfit`, and a team's lab may use either name. */
-export type ProfileOrOutfit<T extends HasProfile> =
-  (T & { readonly outfit?: ProfileName }) | (Omit<T, 'profile'> & { readonly outfit: ProfileName });
-
-export function withProfile<T extends HasProfile>(value: ProfileOrOutfit<T>): T {
-  const { outfit, ...rest } = value;
-  return (outfit === undefined ? rest : { ...rest, profile: outfit }) as unknown as T;
-}
+export type TeamLessonText = Omit<LessonText, 'id'>;

@@ -76,9 +76,16 @@ function skip(file: string, { message, stack = '' }: Error, name: string): void 
   const { relative } = process.getBuiltinModule('node:path');
   // Node puts a syntax error's file and line at the top of the stack trace.
   const [, place = file] = /^(?:file:\/\/)?(.+\.ts:\d+)\n/.exec(stack) ?? [];
-  // Windows PowerShell's `>` writes UTF-16, which Node reads as invalid characters.
-  const advice = message.includes('\uFFFD') ? '. Save the file as UTF-8' : '';
-  const fault = `${relative('', decodeURI(place))}: ${message}${advice}`;
+  const fault = `${relative('', decodeURI(place))}: ${message}${adviseOn(message)}`;
   skippedFiles.push(fault);
   process.stderr.write(`${fault}. Skipping this ${name === 'lesson' ? 'lab' : name}.\n`);
+}
+
+function adviseOn(message: string): string {
+  // Windows PowerShell's `>` writes UTF-16, which Node reads as invalid characters.
+  if (message.includes('\uFFFD')) return '. Save the file as UTF-8';
+  const isUnknownImport = /'#course\/\w+' does not provide an export/.test(message);
+  return isUnknownImport
+    ? '. If an earlier release had it, see the upgrade steps in CHANGELOG.md'
+    : '';
 }

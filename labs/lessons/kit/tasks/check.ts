@@ -6,7 +6,7 @@ import type { LabView, ProgramRun } from '../definition/lesson.ts';
 export interface Miss {
   /** One line for the reader. Empty if the task's own text says enough. */
   readonly why: string;
-  /** The right action on another host, object or number. A team's page accepts it. */
+  /** The right action on another host, object or number. */
   readonly isOtherTarget?: true;
   /** Only time is missing, so the page offers to skip ahead. */
   readonly isWaiting?: true;

@@ -16,8 +16,6 @@ export interface Task extends ChecklistTask {
   readonly check: TaskCheck | readonly TaskCheck[];
   /** Counts as done once the next task is, for a reader who didn't need it. */
   readonly isOptional?: true;
-  /** Set if the step was released without this task, which a team's page then doesn't need. */
-  readonly isAdded?: true;
   /**
    * For Essentials' tests: output that the explanation refers to. Unlike `prints`, it changes
    * nothing that a reader sees.
@@ -38,8 +36,6 @@ export interface Step extends Omit<StepText, 'text' | 'hints' | 'solution' | 'ta
   readonly after?: readonly string[];
   /** Hosts and `HOST/COMPONENT`s that may be down, besides those that its checks name. */
   readonly breaks?: RegExp;
-  /** Also passes the step on a team's page, which may have an earlier release's commands. */
-  readonly formerGoal?: (view: LabView) => boolean;
   /**
    * The facts that the step's point asserts, if it's about a state of the cluster. The key moment
    * is when they came to hold, and the page says so if they never did, or no longer do.
@@ -89,7 +85,6 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
   const adviceOf = (step: Step, at: number, view: LabView): Advice | undefined => {
     const [plan, progress] = [plans[at]!, progressOf(at, view)];
     if (progress.at === plan.stages.length) return undefined;
-    if (view.needsEveryTask === false && step.formerGoal?.(view)) return undefined;
     if (!advice.has(at)) {
       advice.set(at, advise({ plan, progress, view, breaks: breaksOf(step, plan), findLoss }));
     }
@@ -119,10 +114,8 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
 }
 
 function planOf({ id, needs, starts = [], tasks }: Step): Plan {
-  const stages = tasks.flatMap(({ check, isAdded, isOptional }, task) =>
-    [check]
-      .flat()
-      .map((one) => ({ task, check: one, isAdded: !!isAdded, isOptional: !!isOptional })),
+  const stages = tasks.flatMap(({ check, isOptional }, task) =>
+    [check].flat().map((one) => ({ task, check: one, isOptional: !!isOptional })),
   );
   return { id, stages, needs: needs ?? starts.flatMap((start) => needOf(start) ?? []) };
 }
@@ -137,13 +130,11 @@ function breaksOf({ breaks, starts = [] }: Step, { needs, stages }: Plan): RegEx
 const NOT_TEXT: readonly string[] = [
   'check',
   'isOptional',
-  'isAdded',
   'printsMatch',
   'starts',
   'needs',
   'after',
   'breaks',
-  'formerGoal',
   'asserts',
   'clearestWith',
   'repeats',

@@ -25,7 +25,6 @@ export interface Stage {
   readonly task: number;
   readonly check: TaskCheck;
   readonly isOptional: boolean;
-  readonly isAdded: boolean;
 }
 
 export interface Plan {
@@ -73,7 +72,7 @@ export function observe(plans: readonly Plan[], view: LabView, program?: Program
       : advance(plan, old, view, isAfterCompleted ? undefined : program);
     if (next.at > Math.max(0, old.at)) advanced ??= index;
     const isSkippedTo = advanced === index && isAfterUnstarted && program !== undefined;
-    const isAhead = view.keepsWorkAhead !== false && next.at > 0 && (wasAhead || isSkippedTo);
+    const isAhead = next.at > 0 && (wasAhead || isSkippedTo);
     // A state may be noticed just before the input that ends it, in the same microsecond.
     const atUs = view.scene.atUs - (program ? 0 : 1);
     const doneUs = Array.from({ length: next.at }, (_, stage) => old.doneUs?.[stage] ?? atUs);
@@ -97,10 +96,7 @@ function advance(plan: Plan, old: Progress, view: LabView, exited?: ProgramRun):
     !isRunCheck(check) &&
     check.holds !== undefined &&
     !isReleased(check, plan.stages.slice(after + 1, open + 1)) &&
-    !counts(
-      guard(() => check.holds!(view)),
-      view,
-    );
+    guard(() => check.holds!(view)) !== 'done';
   if (plan.needs.some((need) => isBroken(need, -1))) return restart(-1);
   const undone = plan.stages.slice(0, open).findIndex(({ check }, at) => isBroken(check, at));
   const isMeant = (view.chosenStep ?? plan.id) === plan.id || open > 1;
@@ -119,11 +115,7 @@ function isReleased({ topic }: StateCheck, later: readonly Stage[]): boolean {
 export function findUnmetNeeds({ needs }: Plan, view: LabView): StateCheck[] {
   const since = { before: view.scene, programs: [] };
   return needs.filter(
-    (need) =>
-      !counts(
-        guard(() => (need.holds ? need.holds(view) : need.judge(view, since))),
-        view,
-      ),
+    (need) => guard(() => (need.holds ? need.holds(view) : need.judge(view, since))) !== 'done',
   );
 }
 
@@ -134,19 +126,15 @@ function completeStage(
   view: LabView,
   exited: ProgramRun | undefined,
 ): Progress | undefined {
-  const isLenient = view.needsEveryTask === false;
   const rest = stages.slice(progress.at);
-  if (isLenient && rest.length > 0 && progress.at > 0 && rest.every(({ isAdded }) => isAdded)) {
-    return { ...progress, at: stages.length };
-  }
-  for (const [skipped, { check, isAdded, isOptional }] of rest.entries()) {
+  for (const [skipped, { check, isOptional }] of rest.entries()) {
     const { used, verdict } = judgeStage(check, progress, view);
     if (verdict === 'done') {
       const at = progress.at + skipped + 1;
       const programs = carryOver(check, stages[at]?.check, progress.programs, used, exited);
       return { at, before: view.scene, programs, tickedBy: exited };
     }
-    if (!isOptional && !(isLenient && isAdded)) return undefined;
+    if (!isOptional) return undefined;
   }
   return undefined;
 }
@@ -170,12 +158,6 @@ function carryOver(
   return unused.filter((program) => program === exited && (isLook(next) || isHostState));
 }
 
-/** On a team's page, and in a lab saved before checklists, another target is good enough. */
-function counts(verdict: Verdict, view: LabView): boolean {
-  const isLenient = view.needsEveryTask === false || view.acceptsOtherTargets === true;
-  return verdict === 'done' || (isLenient && verdict?.isOtherTarget === true);
-}
-
 export interface Judgement {
   readonly verdict: Verdict;
   /** The programs that did the task. */
@@ -187,8 +169,7 @@ export function judgeStage(check: TaskCheck, progress: Progress, view: LabView):
     const result = guard(() => judgeRuns(check, progress.programs, view));
     return 'used' in result ? result : { verdict: result, used: [] };
   }
-  const verdict = guard(() => check.judge(view, progress));
-  return { verdict: counts(verdict, view) ? 'done' : verdict, used: [] };
+  return { verdict: guard(() => check.judge(view, progress)), used: [] };
 }
 
 /** Checks run inside the simulation, which a bug in one must never crash. */
@@ -208,12 +189,12 @@ function judgeRuns(check: RunCheck, programs: readonly ProgramRun[], view: LabVi
   for (const program of programs) {
     const verdict = judgeRun(check, program, view);
     if (verdict === undefined) continue;
-    if (counts(verdict, view)) {
+    if (verdict === 'done') {
       used.push(program);
       total += countIn?.(program, view) ?? 1;
       if (total >= count) return { verdict: 'done', used };
       latest = miss(`That’s ${total} of ${count}.`);
-    } else if (program.atUs >= (view.latestLine?.atUs ?? 0)) latest = verdict as Miss;
+    } else if (program.atUs >= (view.latestLine?.atUs ?? 0)) latest = verdict;
   }
   const advice = check.advise?.(view);
   return { verdict: latest ? { ...advice, ...latest } : advice, used: [] };

@@ -7,24 +7,19 @@
  */
 import { FIRST_GENERATION } from '../../../topology/generations.ts';
 import type { TopologySpec } from '../../../topology/spec.ts';
-import type { TeamTopology } from './former-names.ts';
 import type { Lesson } from '../definition/lesson.ts';
 import { importEach, listFolder, teamPath } from '../loading/node-files.ts';
-import { withProfile, type LessonText, type TeamLessonText } from '../definition/steps.ts';
+import type { TeamLessonText } from '../definition/steps.ts';
+import { findRenamedField } from '../loading/renamed-fields.ts';
 
 /** A lesson whose id comes from its folder name. */
-export interface TeamLesson extends Omit<
-  Lesson,
-  'starts' | 'words' | 'topology' | 'earlierRevisions'
-> {
+export interface TeamLesson extends Omit<Lesson, 'starts' | 'words'> {
   readonly words: TeamLessonText;
-  readonly topology: TeamTopology;
   /**
    * Fixes the cluster's versions, add-ons and behavior: see labs/cluster/kernel/generations.ts.
    * Saved labs keep the one that they had. Default: 1
    */
   readonly clusterGeneration?: number;
-  readonly earlierRevisions?: readonly Pick<TeamLesson, 'seed' | 'topology'>[];
   /** Optional if every step starts from a healthy cluster. */
   readonly starts?: Lesson['starts'];
 }
@@ -43,12 +38,11 @@ export const teamLessons: readonly Lesson[] = Object.entries(found).flatMap(([fi
 export function toLesson(id: string, lesson: TeamLesson): Lesson {
   const { clusterGeneration: generation = FIRST_GENERATION } = lesson;
   // Don't fail on a missing topology here. check-lesson.ts reports it to the lab's author.
-  const read = (topology: TeamTopology) =>
-    topology && { ...withProfile<TopologySpec>(topology), generation };
+  const read = (topology: TopologySpec) => topology && { ...topology, generation };
   return {
     starts: {},
     ...lesson,
-    words: withProfile<LessonText>({ ...lesson.words, id }),
+    words: { ...lesson.words, id },
     topology: read(lesson.topology),
     earlierRevisions: (lesson.earlierRevisions ?? []).map(({ seed, topology }) => ({
       seed,
@@ -59,7 +53,7 @@ export function toLesson(id: string, lesson: TeamLesson): Lesson {
 
 function readFolder(): Found {
   const files = listFolder(teamPath('labs')).map((folder) => `${folder}/lesson.ts`);
-  return importEach<TeamLesson>(files, 'lesson', (lesson) =>
-    lesson.words ? undefined : 'its `lesson` has no `words`',
+  return importEach<TeamLesson>(files, 'lesson', (lesson, file) =>
+    lesson.words ? findRenamedField(file) : 'its `lesson` has no `words`',
   );
 }

@@ -64,14 +64,12 @@ export function advise({ breaks, findLoss, plan, progress, view }: Situation): A
     (one) =>
       matches(one, SLOW) && !matches(one, WATCH) && view.scene.atUs - one.startedUs > SLOW_AFTER_US,
   );
-  // A team's page has its own commands, which needn't follow the tasks.
-  const followsTasks = view.needsEveryTask !== false;
-  const later = isNewLine && followsTasks ? findLaterWork(plan, progress, view) : undefined;
+  const later = isNewLine ? findLaterWork(plan, progress, view) : undefined;
   const why =
     (later === KEPT && later) ||
     withDryRun(own?.why, findClientDryRun(check, latestOf(progress, view))) ||
     later ||
-    (followsTasks ? explainNoEffect(check, progress, view) : '');
+    explainNoEffect(check, progress, view);
   return { why, ...((isBusy || own?.isWaiting) && { isWaiting: true }) };
 }
 

@@ -37,7 +37,7 @@ export function findObstacle(
 
 /** The diagram may be hidden, or leave the component out. A team's page has no setup to offer. */
 function suggest(repair: string, view: LabView): string {
-  return view.needsEveryTask === false ? capitalize(repair) : `Set up this step to ${repair}`;
+  return view.hasNoSetup ? capitalize(repair) : `Set up this step to ${repair}`;
 }
 
 /** A reader who has only met the power switch may use it to stop one component. */

@@ -142,12 +142,12 @@ export const anyWrite: RunCheck = {
 export const anyAnswer: RunCheck = {
   target: { kind: 'api', object: '' },
   isReadOnly: true,
-  judgeRun(program, { hasExactEdgeCases }) {
+  judgeRun(program) {
     if (!matches(program, /kubectl /)) return undefined;
     if (program.requests.some(({ status = Infinity }) => status < 400)) {
       // kubectl asks the API which types exist, but all that the reader sees is an error.
       const isTypo = failed(program, /kubectl /) && program.output.includes(NO_SUCH_TYPE);
-      return isTypo && hasExactEdgeCases !== false ? MISTYPED : 'done';
+      return isTypo ? MISTYPED : 'done';
     }
     return program.code === 0 ? LOCAL : explainFailure(program);
   },
