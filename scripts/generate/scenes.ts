@@ -50,8 +50,7 @@ if (keys.length === 0) console.log('No lesson has been edited since its scenes w
 
 pruneHashFile(all);
 const used = all.map((key) => normalize(committedFileOf(key)));
-// A lesson that was added to a fork of 0.3.0 still has its scenes as JSON.
-for (const file of globSync('labs/{demos,lessons/*}/scenes/*.{yaml,json}')) {
+for (const file of globSync('labs/{demos,lessons/*}/scenes/*')) {
   if (used.includes(file)) continue;
   rmSync(file);
   console.log(`Removed ${file}, which no lab or page uses.`);

@@ -6,7 +6,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../scripts/build/built-site.mjs';
 import { linkStyles } from '../../scripts/build/plugins/shared-styles.ts';
 import { checkSite } from '../../scripts/check/sizes.ts';
-import { restoreRepeats, shareRepeats } from '../../src/chapter/picture/shared-json.ts';
 
 test('a site’s size includes its compressed copies', () => {
   const site = mkdtempSync(join(tmpdir(), 'quorate-size-')) + '/';
@@ -34,15 +33,6 @@ test('pages share a file for a long style in their head, linked in its place', (
   expect([...files.values()]).toEqual([css]);
   const linked = pageWith(`<link rel="stylesheet" href="/k8s/${[...files.keys()][0]}">`);
   expect(pages).toEqual([linked, linked]);
-});
-
-test('JSON holds a repeated object once, also inside another, and restores it', () => {
-  const pod = { name: 'shop', log: 'Listening on port 8080. '.repeat(5), ports: [80, null] };
-  const node = { pods: [pod, pod] };
-  const scenes = [{ node }, { node, isLast: true }, { pending: pod }];
-  const json = JSON.stringify(shareRepeats(scenes));
-  expect(json.match(/"shop"/g)).toHaveLength(1);
-  expect(restoreRepeats(JSON.parse(json))).toEqual(scenes);
 });
 
 // Both depend on markup that an upgrade of Starlight may change.

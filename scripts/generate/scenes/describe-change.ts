@@ -2,7 +2,7 @@ import { parseScenes, type Scenes } from '../../../src/figures/scenes/scene-file
 
 const VALUE_MAX_CHARS = 120;
 
-/** Says how a scene file's new text differs from its old one. Undefined means that it doesn't. */
+/** Says how a scene file's new values differ from its old ones. Undefined means that they don't. */
 export function describeChange(before: string, after: string): string | undefined {
   if (before === after) return undefined;
   if (before === '') return 'is new.';
@@ -11,7 +11,7 @@ export function describeChange(before: string, after: string): string | undefine
 
   const later = parseScenes(after);
   const difference = compare(Object.fromEntries(earlier), Object.fromEntries(later), []);
-  if (difference === undefined) return 'has the same values, in another order or layout.';
+  if (difference === undefined) return undefined;
   const steps = listChangedOutputs(earlier, later).join(', ');
   const advice = steps && `\n  Reread these steps in the article. Their output changed: ${steps}`;
   return `changed, first at ${difference}${advice}`;

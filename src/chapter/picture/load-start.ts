@@ -1,5 +1,5 @@
+import { applyPatch } from '../../../labs/host/protocol/scene-patch.ts';
 import { linkTo } from '../../link-to.ts';
-import { restoreRepeats } from './shared-json.ts';
 import type { StepStart } from './step-scenes.ts';
 
 const downloads = new Map<string, Promise<readonly StepStart[]>>();
@@ -15,5 +15,10 @@ export async function loadStart(lab: string, id: string): Promise<StepStart> {
 
 async function downloadStarts(lab: string): Promise<readonly StepStart[]> {
   const reply = await fetch(linkTo(`/step-scenes/${lab}.json`));
-  return restoreRepeats(await reply.json()) as StepStart[];
+  const steps = (await reply.json()) as { step: StepStart['step']; patch: unknown }[];
+  let scene: unknown;
+  return steps.map(({ step, patch }) => {
+    scene = applyPatch(scene, patch);
+    return { step, scene } as StepStart;
+  });
 }

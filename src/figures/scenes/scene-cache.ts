@@ -54,7 +54,7 @@ export function cacheScenes<T>(key: string, scenes: Scenes<T>, hash: string): vo
 export function committedFileOf(key: string): string {
   const [lab, ...rest] = key.split('/');
   const folder = lab === 'demos' ? 'labs/demos' : `labs/lessons/${lab}`;
-  return `${folder}/scenes/${rest.join('-') || 'steps'}.yaml`;
+  return `${folder}/scenes/${rest.join('-') || 'steps'}.json`;
 }
 
 function readCached<T>(key: string): Scenes<T> | undefined {

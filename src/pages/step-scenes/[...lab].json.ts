@@ -1,8 +1,8 @@
-/* What a phone draws in each step's text. A lab's scenes are alike, so they share a file. */
+/* What a phone draws in each step's text. A lab's scenes are alike, so each is a patch to the last. */
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { getCollection } from 'astro:content';
+import { createPatch } from '../../../labs/host/protocol/scene-patch.ts';
 import { designs } from '../../../labs/lessons/essentials-five-nodes/steps.ts';
-import { shareRepeats } from '../../chapter/picture/shared-json.ts';
 import { sceneBefore, type StepStart } from '../../chapter/picture/step-scenes.ts';
 import { labsOf } from '../../curriculum/chapters.ts';
 import { loadLessonText } from '../../curriculum/load-steps.ts';
@@ -21,5 +21,10 @@ export const GET: APIRoute = async ({ params }) => {
   const lesson = await loadLessonText(params['lab']!);
   const starts: StepStart[] = [];
   for (const step of lesson.steps) starts.push({ step, scene: await sceneBefore(lesson, step) });
-  return Response.json(shareRepeats(starts));
+  return Response.json(
+    starts.map(({ step, scene }, at) => ({
+      step,
+      patch: createPatch(starts[at - 1]?.scene, scene),
+    })),
+  );
 };

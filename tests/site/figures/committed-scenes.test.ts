@@ -13,6 +13,7 @@ import {
 } from '../../../scripts/build/plugins/figure-scenes.ts';
 import { checkHashFile } from '../../../src/figures/scenes/hash-file.ts';
 import { committedFileOf, readCommitted } from '../../../src/figures/scenes/scene-cache.ts';
+import { formatScenes } from '../../../src/figures/scenes/scene-file.ts';
 
 test('no lesson has changed since its scenes were committed', () => {
   const stale = listCommittedKeys().filter((key) => readCommitted(key) === undefined);
@@ -72,7 +73,8 @@ test('a lesson is drawn from its committed scenes until it is edited', async () 
   const { writeScenes } = await import('../../../scripts/generate/scenes/write-scenes.ts');
   const { labHashOf } = await import('../../../src/figures/scenes/scene-cache.ts');
   const { sceneAtStart } = await import('../../../src/figures/scenes/scenes.ts');
-  writeScenes('quorum/start', 'start:\n  {"machines":[]}\n', labHashOf('quorum/start'));
+  const text = formatScenes(new Map([['start', { machines: [] }]]));
+  writeScenes('quorum/start', text, labHashOf('quorum/start'));
   expect((await sceneAtStart('quorum')).machines).toEqual([]);
   editLesson();
   expect((await sceneAtStart('quorum')).machines).not.toEqual([]);

@@ -17,7 +17,7 @@ vi.unstubAllEnvs();
 vi.resetModules();
 
 const KEYS = ['quorum', 'quorum/start', 'backup'];
-const SCENES = 'vote:\n  {"term":2}\n';
+const SCENES = '{"scenes":[\n{"name":"vote","whole":{"term":2}}\n]}\n';
 
 const read = (file: string): string => fs.readFileSync(file, 'utf8');
 const listStale = (): string[] => KEYS.filter((key) => !readCommitted(key));
@@ -56,9 +56,9 @@ beforeEach(() => {
 test('the hash file has one line for each scene file, sorted', () => {
   expect(read(HASH_FILE).replaceAll(/ [0-9a-f]{16}$/gm, ' HASH')).toBe(
     [
-      'labs/lessons/backup/scenes/steps.yaml HASH\n',
-      'labs/lessons/quorum/scenes/start.yaml HASH\n',
-      'labs/lessons/quorum/scenes/steps.yaml HASH\n',
+      'labs/lessons/backup/scenes/steps.json HASH\n',
+      'labs/lessons/quorum/scenes/start.json HASH\n',
+      'labs/lessons/quorum/scenes/steps.json HASH\n',
     ].join(''),
   );
   expect(checkHashFile()).toBeUndefined();
@@ -85,7 +85,7 @@ test('a lab that didn’t run stays stale, until its edit is undone', () => {
 });
 
 test.each([
-  ['comes from another commit', 'vote:\n  {"term":3}\n'],
+  ['comes from another commit', SCENES.replace('2', '3')],
   ['has a merge conflict', `<<<<<<< HEAD\n${SCENES}=======\n>>>>>>> main\n`],
   ['is empty', ''],
 ])('a scene file that %s is stale', (_, text) => {
@@ -103,7 +103,7 @@ test('a BOM and CRLF line endings change nothing', () => {
   expect(readCommitted('backup')).toEqual(new Map([['vote', { term: 2 }]]));
 });
 
-const OTHER_SIDE = 'labs/lessons/backup/scenes/steps.yaml 0000000000000000\n';
+const OTHER_SIDE = 'labs/lessons/backup/scenes/steps.json 0000000000000000\n';
 
 test.each([
   { what: 'missing', damage: () => fs.rmSync(HASH_FILE), message: /is missing/, stale: KEYS },

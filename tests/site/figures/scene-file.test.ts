@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parse as parseYaml } from 'yaml';
+import { applyPatch, createPatch } from '../../../labs/host/protocol/scene-patch.ts';
 import { describeChange } from '../../../scripts/generate/scenes/describe-change.ts';
 import { formatScenes, parseScenes } from '../../../src/figures/scenes/scene-file.ts';
 
@@ -24,7 +24,7 @@ function listChangedLines(before: string, after: string): string[] {
   return later.filter((line, at) => line !== earlier[at]).map((line) => line.trim());
 }
 
-test('scenes are read back as they were, with their fields in the same order', () => {
+test('scenes are read back as they were', () => {
   const outputs = [
     ['true', ''],
     ['cat <<EOF\nnext:\nEOF', '\r\nnext:\n\u001b[1m“a” \\n\t"b"\r\n\n'],
@@ -32,36 +32,54 @@ test('scenes are read back as they were, with their fields in the same order', (
   const scenes = new Map([
     ['drain', scene],
     ['2', { outputs, rules: { b: [], a: {} }, leader: null, text: 'long '.repeat(50) }],
+    ['3', { rules: { b: [], a: {} }, leader: 'cp-1', text: 'long '.repeat(50) }],
+    ['4', { rules: { b: [], a: {} }, leader: null, text: 'long '.repeat(50) }],
     ['your-turn', { outputs: [], absent: undefined, items: [undefined, scene] }],
   ]);
   const read = parseScenes(formatScenes(scenes));
-  expect(JSON.stringify([...read])).toBe(JSON.stringify([...scenes]));
+  expect([...read]).toEqual(JSON.parse(JSON.stringify([...scenes])));
 });
 
-test('output with a Unicode line separator doesn’t begin a scene', () => {
-  const scenes = new Map([['cat', { outputs: [['cat notes', 'a\u2028next:\u2028b']] }]]);
-  expect(parseScenes(formatScenes(scenes))).toEqual(scenes);
+test('the file is JSON that names its command, and a step holds only what changed', () => {
+  const text = fileOf({ drain: scene, adopt: sceneOf(statuses.with(2, 'Pending'), ages) });
+  const { generatedBy, scenes } = JSON.parse(text);
+  expect(generatedBy).toBe('npm run scenes');
+  expect(scenes[1].changes).toEqual({ pods: { 'web-2': { status: 'Pending' } } });
 });
 
-test('the file is YAML, and only the names that git shows in a hunk are in the first column', () => {
-  const text = fileOf({ drain: scene, adopt: scene });
-  expect(text.match(/^\S.*/gm)).toEqual(['drain:', 'adopt:']);
-  expect(parseYaml(text).adopt.pods[7].name).toBe('web-7');
+test('a demo’s clips are read back as they were, and what they share is stored once', () => {
+  const seed = 'stacked-3-2;'.repeat(9);
+  const clipOf = (text: string) => ({
+    frames: [0, 1].map((atMs) => ({ atMs, patch: { text, off: atMs ? null : [] } })),
+    runs: [{ seed }],
+    loopMs: 0,
+  });
+  const figure = { goal: 'Stop etcd', clips: [clipOf('Up'), clipOf('Down')] };
+  expect(parseScenes(fileOf({ figure })).get('figure')).toEqual(figure);
+  expect(fileOf({ figure }).split(seed)).toHaveLength(2);
+});
+
+const podsOf = (names: string) => [...names].map((name) => ({ name, status: 'Running' }));
+
+test.each([
+  ['abc', 'abc', {}],
+  ['abc', 'ac', { b: null }],
+  ['bcde', 'abxde', { c: null, '+0': podsOf('a')[0], '+2': podsOf('x')[0] }],
+  ['aab', 'aabb', { '+3': podsOf('b')[0] }],
+  ['abc', 'acb', podsOf('acb')],
+  ['abc', '', []],
+])('the patch from the pods %j to %j is %j', (before, after, patch) => {
+  expect(createPatch(podsOf(before), podsOf(after))).toEqual(patch);
+  expect(applyPatch(podsOf(before), patch)).toEqual(podsOf(after));
 });
 
 test('a changed value or line of output changes one short line', () => {
-  const before = fileOf({ drain: scene, adopt: scene });
+  const before = fileOf({ drain: scene });
   const changed = sceneOf(statuses.with(2, 'Pending'), ages.with(5, '10s'));
-  expect(listChangedLines(before, fileOf({ drain: changed, adopt: scene }))).toEqual([
+  expect(listChangedLines(before, fileOf({ drain: changed }))).toEqual([
     '{"name":"web-2","status":"Pending","node":"worker-1"},',
     '"web-5   1/1     Running   0          10s\\r",',
   ]);
-});
-
-test('a scene’s text doesn’t depend on the scenes around it', () => {
-  expect(fileOf({ drain: scene, adopt: scene })).toBe(
-    fileOf({ drain: scene }) + fileOf({ adopt: scene }),
-  );
 });
 
 test('a changed scene is described by the first value that differs', () => {
@@ -83,9 +101,9 @@ test('a step is listed if its output changed, but not if it’s new or only star
 
 test.each([
   ['', 'is new.'],
-  ['<<<<<<< HEAD\nvote:\n  {"term":2,"votes":3}\n', 'was damaged or had a merge conflict.'],
-  ['vote:\n  {"term":2,', 'was damaged or had a merge conflict.'],
-  ['vote:\n  {"votes":3,"term":2}\n', 'has the same values, in another order or layout.'],
-])('a file that had %j %s', (before, description) => {
+  [`<<<<<<< HEAD\n${fileOf({ vote: { term: 2 } })}`, 'was damaged or had a merge conflict.'],
+  ['{"scenes":[{"name":', 'was damaged or had a merge conflict.'],
+  [fileOf({ vote: { votes: 3, term: 2 } }), undefined],
+])('a file that had %j: %s', (before, description) => {
   expect(describeChange(before, fileOf({ vote: { term: 2, votes: 3 } }))).toBe(description);
 });

@@ -33,9 +33,9 @@ test.each([
   ['lessons/kit/tasks/README.md', []],
   ['lessons/quorum/lesson.test.ts', []],
   ['lessons/quorum/released/steps.txt', []],
-  ['lessons/quorum/scenes/steps.yaml', []],
+  ['lessons/quorum/scenes/steps.json', []],
   ['lessons/quorum/lesson.ts.orig', []],
-  ['lessons/playground/scenes/inside.yaml', []],
+  ['lessons/playground/scenes/inside.json', []],
   ['scene-hashes.txt', []],
 ])('a change to %s redraws the figures of %j', (changed, redrawn) => {
   const { labs, write } = makeLabs();
