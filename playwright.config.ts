@@ -1,4 +1,4 @@
-import { defineConfig } from '@playwright/test';
+import { defineConfig, type Project } from '@playwright/test';
 import { chromiumArgs, findChromium } from './scripts/test/browsers/chromium.mjs';
 import { findFirefox, firefoxEnv } from './scripts/test/browsers/firefox.mjs';
 import { policyServer, previewServer, staticServer } from './tests/browser/servers.ts';
@@ -9,6 +9,24 @@ const paths = { chromium: findChromium(), firefox: findFirefox() };
 /** A test's page lives for seconds, so optimizing any but its hottest code never pays off. */
 const patientJit =
   '--js-flags=--invocation-count-for-maglev=3000 --invocation-count-for-turbofan=30000';
+
+/** `npm test` runs what's tagged @smoke, and any spec that isn't named *.full.spec.ts. */
+const QUICK = /@smoke|^\s*(?:chromium|quick) (?!\S+\.full\.spec\.ts)/;
+
+const chromium: Project = {
+  testIgnore: webkitTests,
+  use: {
+    browserName: 'chromium',
+    baseURL: staticServer.url,
+    viewport: { width: 1400, height: 900 },
+    // Animated dots cost a third of a core per open lab. motion.full.spec.ts tests them.
+    contextOptions: { reducedMotion: 'reduce' },
+    launchOptions: {
+      ...(paths.chromium && { executablePath: paths.chromium }),
+      args: [...chromiumArgs, patientJit],
+    },
+  },
+};
 
 export default defineConfig({
   testDir: 'tests/browser',
@@ -54,20 +72,7 @@ export default defineConfig({
         },
       },
     },
-    {
-      name: 'chromium',
-      testIgnore: webkitTests,
-      use: {
-        browserName: 'chromium',
-        baseURL: staticServer.url,
-        viewport: { width: 1400, height: 900 },
-        // Animated dots cost a third of a core per open lab. motion.full.spec.ts tests them.
-        contextOptions: { reducedMotion: 'reduce' },
-        launchOptions: {
-          ...(paths.chromium && { executablePath: paths.chromium }),
-          args: [...chromiumArgs, patientJit],
-        },
-      },
-    },
+    { ...chromium, name: 'chromium', grepInvert: QUICK },
+    { ...chromium, name: 'quick', grep: QUICK },
   ],
 });

@@ -76,7 +76,7 @@ function isSubject(name: string): boolean {
   return isTeams || subjects.some((subject) => `${name}/`.startsWith(`${subject}/`));
 }
 
-/** Keeps the cases' order. Every shard and worker draws the same ones. */
+/** Keeps the cases' order. Every worker draws the same ones. */
 function draw<T>(cases: readonly T[], count: number): T[] {
   const ranked = cases.map((_, index) => ({ index, rank: rankOf(`${index} of ${cases.length}`) }));
   const first = ranked.toSorted((a, b) => a.rank - b.rank).slice(0, count);

@@ -2,54 +2,20 @@
 import { existsSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { teamFolder } from '../../src/curriculum/team-folder.ts';
-import { runNode, type NodeOptions, type NodeResult } from '../test/runner/run-node.ts';
+import { LARGE_HEAP, runNode, type NodeResult } from '../test/runner/run-node.ts';
 
-export interface Check {
+interface Check {
   readonly name: string;
   /** Node's arguments. */
   readonly args: readonly string[];
   readonly advice?: string;
 }
 
-export type CheckResult = Check & NodeResult;
-
-/** Fewer garbage collections in tools that parse the whole project. */
-export const LARGE_HEAP = ['--min-semi-space-size=64', '--max-semi-space-size=128'];
+type CheckResult = Check & NodeResult;
 
 export const hasTeam = ['pages', 'labs', 'incidents'].some((part) =>
   existsSync(`${teamFolder}/${part}`),
 );
-
-/** Both type checks need the declarations that a build or `astro sync` writes to .astro/. */
-export const types: Check = {
-  name: 'types',
-  args: [
-    'node_modules/typescript/bin/tsc',
-    '--incremental',
-    '--tsBuildInfoFile',
-    'node_modules/.cache/quorate/types.tsbuildinfo',
-  ],
-};
-
-/** Astro's checker is much slower than tsc, so it gets only the files that tsc can't read. */
-export const astroTypes: Check = {
-  name: 'Astro types',
-  args: ['scripts/build/astro.mjs', 'check', '--noSync', '--tsconfig', 'tsconfig.astro.json'],
-};
-
-export const lint: Check = {
-  name: 'lint',
-  args: ['node_modules/oxlint/bin/oxlint', '--deny-warnings'],
-};
-
-export function prettierOn(paths: readonly string[]): Check {
-  const options = ['--check', '--cache', '--ignore-unknown', '--log-level=warn'];
-  return {
-    name: 'format',
-    args: ['node_modules/prettier/bin/prettier.cjs', ...options, ...paths],
-    advice: 'Run `npm run format` to fix this.',
-  };
-}
 
 const sizes: Check = {
   name: 'sizes',
@@ -57,8 +23,22 @@ const sizes: Check = {
   advice: 'The limits are in scripts/check/sizes.ts. See docs/performance.md.',
 };
 
-/** These read the built site. */
-export const siteChecks: readonly Check[] = [
+/** These read the built site, or the declarations that a build writes to .astro/. */
+const onBuild: readonly Check[] = [
+  {
+    name: 'types',
+    args: [
+      'node_modules/typescript/bin/tsc',
+      '--incremental',
+      '--tsBuildInfoFile',
+      'node_modules/.cache/quorate/types.tsbuildinfo',
+    ],
+  },
+  // Astro's checker is much slower than tsc, so it gets only the files that tsc can't read.
+  {
+    name: 'Astro types',
+    args: ['scripts/build/astro.mjs', 'check', '--noSync', '--tsconfig', 'tsconfig.astro.json'],
+  },
   { name: 'links', args: ['scripts/check/links.mjs'] },
   {
     name: 'browser support',
@@ -71,10 +51,37 @@ export const siteChecks: readonly Check[] = [
   ...(hasTeam ? [] : [sizes]),
 ];
 
-export async function runCheck(check: Check, how: NodeOptions): Promise<CheckResult> {
-  const env = { ...how.env, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }) };
-  const args = [...LARGE_HEAP, ...process.execArgv, ...check.args];
-  return { ...check, ...(await runNode(args, { ...how, env, isCaptured: true })) };
+const onSource: readonly Check[] = [
+  { name: 'lint', args: ['node_modules/oxlint/bin/oxlint', '--deny-warnings'] },
+  {
+    name: 'format',
+    args: ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level=warn', '.'],
+    advice: 'Run `npm run format` to fix this.',
+  },
+];
+
+/** Runs every check, two at a time. The site must be built. */
+export async function runChecks({ env = {}, hasSlowRules = true } = {}): Promise<CheckResult[]> {
+  const skipped = hasSlowRules ? [] : ['--project=quick*'];
+  const rules = {
+    name: 'project rules',
+    args: ['node_modules/vitest/vitest.mjs', 'run', 'tests/tidy', ...skipped],
+  };
+  const lists = [onBuild, [...onSource, rules]];
+  return (await Promise.all(lists.map((list) => runInTurn(list, env)))).flat();
+}
+
+export async function runInTurn(
+  checks: readonly Check[],
+  variables: Readonly<Record<string, string>>,
+): Promise<CheckResult[]> {
+  const env = { ...variables, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }) };
+  const results: CheckResult[] = [];
+  for (const check of checks) {
+    const args = [...LARGE_HEAP, ...process.execArgv, ...check.args];
+    results.push({ ...check, ...(await runNode(args, { env, isCaptured: true })) });
+  }
+  return results;
 }
 
 export function printFailures(results: readonly CheckResult[]): void {

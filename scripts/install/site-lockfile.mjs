@@ -21,6 +21,7 @@ export const testTools = [
   '@axe-core/playwright',
   '@mdn/browser-compat-data',
   '@playwright/test',
+  'dependency-cruiser',
   'fast-check',
   'oxlint',
   'playwright-core',

@@ -1,11 +1,10 @@
 // The URLs and anchors that have to keep working: every page, linkable heading and diagram file.
-// `npm run addresses` adds the new ones, as `npm run record` does, and never removes any. A page
-// that moves needs a redirect, and a heading that's renamed needs its old anchor.
+// `npm run record` adds the new ones, and never removes any. A page that moves needs a redirect,
+// and a heading that's renamed needs its old anchor.
 import { existsSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import { withoutArticle } from '../../src/curriculum/article-path.ts';
 import { fileOfAddress, readLines, readReleased, writeText } from './released/files.ts';
-import { dist, listFiles, readPages } from '../build/built-site.mjs';
+import { dist, listFiles } from '../build/built-site.mjs';
 import { addressBelow, readBase } from '../build/site-base.mjs';
 
 /** Matches a step's or a demo's anchor. */
@@ -85,8 +84,4 @@ export function recordAddresses(pages) {
     writeText(file, `${[...comment, ...addresses].join('\n')}\n`);
   }
   return fresh.length;
-}
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  console.log(`URLs and anchors added: ${recordAddresses(readPages())}`);
 }

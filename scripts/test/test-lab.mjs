@@ -1,7 +1,7 @@
 // `npm run test:lab -- NAME` tests one lab and its page, or one incident. It needs no build.
 // `npm run test:lab -- FILE.md|FOLDER…` tests Markdown labs, like `quorate test`.
 import { spawnSync } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { globSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { fromCaller } from '../../labs/host/node/caller-path.ts';
 import { isMarkdownPath } from '../../labs/host/node/read-markdown.ts';
@@ -9,7 +9,6 @@ import { allIncidents } from '../../labs/incidents/index.ts';
 import { findFault } from '../../labs/lessons/kit/definition/check-lesson.ts';
 import { findLesson, labs } from '../../labs/lessons/index.ts';
 import { skippedFiles } from '../../labs/lessons/kit/loading/node-files.ts';
-import { listNodeTests } from './runner/test-sets.mjs';
 
 const report = fileURLToPath(new URL('runner/lab-report.mjs', import.meta.url));
 const names = [
@@ -56,9 +55,7 @@ if (process.argv.slice(2).some((arg) => isMarkdownPath(arg) || (!name && isFolde
   const files = ['lessons', ...ofSteps, ...ofTasks, 'chapters.full'].map(
     (file) => `tests/lessons/${file}.test.ts`,
   );
-  const own = [...listNodeTests('quick'), ...listNodeTests('full')].filter((file) =>
-    file.startsWith(`labs/lessons/${name}/`),
-  );
+  const own = globSync(`labs/lessons/${name}/**/*.test.ts`);
   const time = own.length > 0 ? 'two minutes' : 'a minute';
   console.log(`Testing ${name} and its page. This can take ${time}.\n`);
   run([...files, ...own], { QUORATE_LAB: name, QUORATE_SUBJECTS: name });
@@ -69,7 +66,6 @@ function run(files, variables) {
   // A file that loops over the labs may have no test for this one.
   const options = [`--reporter=${report}`, '--passWithNoTests'];
   const args = ['node_modules/vitest/vitest.mjs', 'run', ...options, ...files];
-  // Inside another test run, Vitest would also pick up that run's shards of these files.
-  const env = { ...process.env, ...variables, QUORATE_SHARDS: '' };
+  const env = { ...process.env, ...variables };
   process.exitCode = spawnSync(process.execPath, args, { env, stdio: 'inherit' }).status ?? 1;
 }

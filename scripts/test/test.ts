@@ -1,101 +1,161 @@
 // `npm test`, `test:full`, `test:changed` and `test:deep`. Each ends with `N passed, N failed`.
-// docs/testing.md describes the test sets and the flags.
+// vitest.config.ts and playwright.config.ts say which tests each set has.
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { lastRunFileOf, writeDurations } from './runner/durations.ts';
-import { formatFailures, formatSlowest } from './runner/file-results.ts';
-import { root, UsageError } from './runner/project-files.ts';
-import { runTests, type Outcome } from './runner/run-tests.ts';
-import { splitFiles } from './runner/shards.ts';
-import { listNodeTests, listQuickSpecs, quickSpecPattern } from './runner/test-sets.mjs';
+import { printFailures, runChecks } from '../check/checks.ts';
+import { failure, formatResults, type Result } from './runner/results.ts';
+import { root, runNode } from './runner/run-node.ts';
+import { buildSite, PLAYWRIGHT, runSet, type TestSet } from './runner/run-set.ts';
 
-const flag = { type: 'boolean' } as const;
-const options = {
-  all: flag,
-  bail: flag,
-  changed: flag,
-  deep: flag,
-  full: flag,
-  list: flag,
-  'no-build': flag,
-  restart: flag,
-  since: { type: 'string' },
-} as const;
+const USAGE = `Usage: npm test | npm run test:full | test:changed | test:deep -- [OPTION...] [FILTER...]
 
-const { values: flags, positionals } = parseArgs({ options, strict: false });
-const common = { shouldBail: flags.bail === true, shouldBuild: flags['no-build'] !== true };
+  FILTER          run only the test files whose path contains this
+  --bail          stop each test runner at its first failure
+  --no-build      reuse the last build
+  --since COMMIT  test:changed: compare with this instead of the upstream branch or main
+  --all           test:deep: try every case, which takes hours`;
+
+const CACHE = join(root, 'node_modules/.cache');
+const BROWSERS = ['chromium', 'firefox', 'webkit'] as const;
+/** Makes `sampled` leave out single tests too: see tests/sampling.ts. */
+const AS_IN_CI = { QUORATE_WHOLE_SET: '1' };
+
+function quit(message: string): never {
+  console.error(message);
+  process.exit(2);
+}
+
+function readArguments() {
+  const [flag, text] = [{ type: 'boolean' }, { type: 'string' }] as const;
+  const options = { set: text, since: text, all: flag, bail: flag, 'no-build': flag };
+  try {
+    return parseArgs({ options, allowPositionals: true });
+  } catch (error) {
+    return quit(`${(error as Error).message}\n${USAGE}`);
+  }
+}
+
+/** Runs a set with the options from the command line. */
+function run(name: TestSet['name'], more: Partial<TestSet> = {}): Promise<Result[]> {
+  const { playwrightArgs = [], vitestArgs = [] } = more;
+  const isNarrowed = filters.length > 0 || flags.set === 'changed';
+  return runSet({
+    name,
+    browsers: name === 'quick' ? ['quick'] : BROWSERS,
+    env: AS_IN_CI,
+    shouldBuild: !flags['no-build'],
+    ...more,
+    vitestArgs: [
+      ...filters,
+      ...vitestArgs,
+      ...(flags.bail ? ['--bail=1'] : []),
+      ...(isNarrowed ? ['--passWithNoTests'] : []),
+    ],
+    playwrightArgs: [
+      ...playwrightArgs,
+      ...(flags.bail ? ['--max-failures=1'] : []),
+      ...(isNarrowed ? ['--pass-with-no-tests'] : []),
+      // Otherwise, Playwright would take them for more projects.
+      ...(filters.length > 0 ? ['--', ...filters] : []),
+    ],
+  });
+}
+
+/** A fresh sample of what CI leaves out. */
+async function testDeep(): Promise<Result[]> {
+  // Some specs have a test for each built page, so they can't even be listed before the build.
+  const built = flags['no-build'] ? [] : await buildSite();
+  if (built.length > 0) return built;
+  const list = [...PLAYWRIGHT, '--list', '--reporter=list'];
+  const inCi = await runNode(list, { env: { ...AS_IN_CI, DEEP: '' }, isCaptured: true });
+  if (inCi.exitCode !== 0) return [failure(`listing CI's browser tests: ${inCi.output}`)];
+  const file = join(CACHE, 'browser-tests-in-ci.txt');
+  mkdirSync(CACHE, { recursive: true });
+  writeFileSync(file, inCi.output.match(/^ +\[.*/gm)!.join('\n'));
+
+  const seed = process.env['FUZZ_SEED'] ?? String(Date.now());
+  console.log(`FUZZ_SEED=${seed}`);
+  const env = { DEEP: '1', FUZZ_SEED: seed, ...(flags.all && { DEEP_ALL: '1' }) };
+  const playwrightArgs = [`--test-list-invert=${file}`];
+  const results = await run('deep', { env, playwrightArgs, shouldBuild: false });
+  console.log(`\nTo repeat this sample, set FUZZ_SEED=${seed}.`);
+  return results;
+}
+
+/** The quick set, the checks, and the tests of the full set that import a changed file. */
+async function testChanged(): Promise<Result[]> {
+  const refs = flags.since === undefined ? ['@{upstream}', 'main', 'HEAD'] : [flags.since];
+  const base = refs.flatMap((ref) => git('merge-base', '--end-of-options', 'HEAD', ref))[0];
+  if (base === undefined) quit(`Git can't compare this checkout with '${refs.at(-1)}'.`);
+  const changed = [
+    ...git('diff', '--name-only', base, '--'),
+    ...git('ls-files', '--others', '--exclude-standard'),
+  ];
+  if (changed.length === 0) {
+    console.log('Nothing has changed. To test your last commit, add `-- --since HEAD~1`.');
+    return [];
+  }
+
+  const quick = await run('quick');
+  const checks = await runChecks({ hasSlowRules: true });
+  printFailures(checks);
+  const checked = checks.map(({ exitCode, name }) =>
+    exitCode === 0 ? { passed: 1, failures: [] } : failure(`the check '${name}'. See above.`),
+  );
+  if (flags.bail && [...quick, ...checked].some(hasFailed)) return [...quick, ...checked];
+  const labs = findOnlyLabs(changed);
+  const full = await run('full', {
+    shouldBuild: false,
+    playwrightArgs: [`--only-changed=${base}`],
+    vitestArgs: [`--changed=${base}`],
+    // Nearly every test imports the list of all labs, so `--changed` would run the whole set.
+    ...(labs.length > 0 && {
+      env: { ...AS_IN_CI, QUORATE_LAB: labs.join(), QUORATE_SUBJECTS: labs.join() },
+      vitestArgs: [
+        'tests/lessons/',
+        'records/samples',
+        ...labs.map((lab) => `labs/lessons/${lab}/`),
+      ],
+    }),
+  });
+  return [...quick, ...checked, ...full];
+}
+
+/** The changed chapters' labs, or none if any other code has changed too. */
+function findOnlyLabs(changed: readonly string[]): string[] {
+  const labs = changed
+    .filter((file) => !/\.mdx?$|^labs\/scene-hashes\./.test(file))
+    .map((file) => /^labs\/lessons\/(?!kit\/|landing\/|playground\/)([^/]+)\//.exec(file)?.[1]);
+  return labs.every((lab) => lab !== undefined) ? [...new Set(labs)] : [];
+}
+
+/** Returns the lines that git prints, or none if it fails. */
+function git(...args: string[]): string[] {
+  const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
+  return status === 0 ? stdout.split('\n').filter(Boolean) : [];
+}
+
+function hasFailed({ failures }: Result): boolean {
+  return failures.length > 0;
+}
+
+const { positionals: filters, values: flags } = readArguments();
+const commands: Record<string, () => Promise<Result[]>> = {
+  quick: () => run('quick'),
+  full: () => run('full'),
+  deep: testDeep,
+  changed: testChanged,
+};
+const command = commands[flags.set ?? 'quick'] ?? quit(USAGE);
+if ((flags.all && flags.set !== 'deep') || (flags.since && flags.set !== 'changed')) quit(USAGE);
 
 // Saves every worker and child process from stripping the engine's types again.
-process.env['NODE_COMPILE_CACHE'] ??= join(root, 'node_modules/.cache/node');
-
-try {
-  const outcome = await run();
-  if (outcome) report(outcome);
-} catch (error) {
-  if (!(error instanceof UsageError)) throw error;
-  console.error(error.message);
-  process.exitCode = 2;
-}
-
-/** Returns nothing if the tests were only listed. */
-async function run(): Promise<Outcome | undefined> {
-  const own = flags.changed
-    ? ['changed', 'list', 'since']
-    : flags.deep
-      ? ['deep', 'all', 'list', 'restart']
-      : ['full'];
-  const unknown = Object.keys(flags).find((name) => ![...own, 'bail', 'no-build'].includes(name));
-  if (flags.deep && unknown !== undefined) {
-    throw new UsageError(
-      'Usage: npm run test:deep -- [--all] [--list] [--restart] [--bail] [--no-build]',
-    );
-  }
-  if (flags.changed) {
-    if (unknown !== undefined || flags.since === true || (flags.since && positionals.length > 0)) {
-      const usage =
-        'npm run test:changed -- [--since COMMIT | FILE...] [--list] [--bail] [--no-build]';
-      throw new UsageError(`Usage: ${usage}`);
-    }
-    const { testChanged } = await import('./changed/index.ts');
-    const since = flags.since || undefined;
-    return testChanged({ ...common, files: positionals, since, isDryRun: flags.list === true });
-  }
-  const ignored = unknown === undefined ? positionals[0] : `--${unknown}`;
-  if (ignored !== undefined) {
-    console.warn(`Ignoring '${ignored}'. To run a single file, use \`npx vitest run FILE\`.`);
-  }
-  if (flags.deep) {
-    const { printDeepTests, testDeep } = await import('./deep/index.ts');
-    if (flags.list) return void (await printDeepTests());
-    return testDeep({
-      ...common,
-      isExhaustive: flags.all === true,
-      shouldRestart: flags.restart === true,
-    });
-  }
-  const set = flags.full ? 'full' : 'quick';
-  const outcome = await runTests({
-    ...common,
-    nodeTests: splitFiles(listNodeTests(set)),
-    env: { QUORATE_WHOLE_SET: '1' },
-    browsers: flags.full ? ['chromium', 'firefox', 'webkit'] : ['chromium'],
-    playwrightArgs: flags.full
-      ? ['--grep-invert', quickSpecPattern]
-      : ['--grep', quickSpecPattern, ...listQuickSpecs()],
-  });
-  const wasCutShort = common.shouldBail && outcome.counts.some(({ failed }) => failed > 0);
-  const durations = outcome.files.map(({ file, seconds }) => [file, seconds]);
-  if (!wasCutShort) writeDurations(lastRunFileOf(set), Object.fromEntries(durations));
-  return outcome;
-}
-
-function report({ counts, files, notices, phases }: Outcome): void {
-  const passed = counts.reduce((sum, count) => sum + count.passed, 0);
-  const failed = counts.reduce((sum, count) => sum + count.failed, 0);
-  const times = [...phases, `total ${Math.round(performance.now() / 1_000)} s`].join(', ');
-  console.log(
-    ['', ...formatSlowest(files), times, ...formatFailures(files), ...notices].join('\n'),
-  );
-  console.log(`${passed} passed, ${failed} failed`);
-  process.exitCode = failed === 0 ? 0 : 1;
-}
+process.env['NODE_COMPILE_CACHE'] ??= join(CACHE, 'node');
+const results = await command();
+const isEmpty = filters.length > 0 && results.every(({ passed }) => passed === 0);
+if (isEmpty && !results.some(hasFailed))
+  results.push(failure(`no test matches ${filters.join()}.`));
+console.log(`\nTook ${Math.round(process.uptime())} s.\n${formatResults(results)}`);
+process.exitCode = results.some(hasFailed) ? 1 : 0;

@@ -16,16 +16,13 @@ const isSkippedIncident = (address: string): boolean =>
 /** Rehearsals, checkpoints, runbooks and articles each differ only in their text. */
 const REPEATED_TEMPLATE = /^\/(?:rehearse|checkpoints)\/.|runbooks\/.|\/read\/$/;
 
-/** `npm run test:changed` names the pages to check. */
-const only = process.env['QUORATE_PAGES']?.split(',');
-
 // Skips the 404 page, which returns 404 by design, and team pages, which follow their own rules.
 const pages = readPages().filter(
   ({ address, redirect }) =>
     redirect === undefined &&
     address !== '/404.html' &&
     !address.startsWith('/team/') &&
-    (only?.includes(address) ?? !isSkippedIncident(address)),
+    !isSkippedIncident(address),
 );
 
 const addresses = pages.map(({ address }) => address);
@@ -61,7 +58,7 @@ const oneOfEachKind = [
   '/start/',
   '/your-manifests/',
 ];
-const drawn = sampled(addresses, { ci: only ? addresses : oneOfEachKind, deep: 20 });
+const drawn = sampled(addresses, { ci: oneOfEachKind, deep: 20 });
 // The cheaper scan can't open a lab.
 const scannedWhole = [
   ...new Set([

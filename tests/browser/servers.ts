@@ -3,9 +3,8 @@
 import process from 'node:process';
 import { freePort } from '../../scripts/test/runner/free-port.mjs';
 
-// npm test picks a free port; a run by hand takes this one.
-const previewPort = process.env['QUORATE_TEST_PORT'] ?? '4391';
 // Playwright's workers load this file again, and inherit the ports through the environment.
+const previewPort = (process.env['QUORATE_TEST_PORT'] ??= String(await freePort()));
 const staticPort = (process.env['QUORATE_TEST_STATIC_PORT'] ??= String(await freePort()));
 const policyPort = (process.env['QUORATE_TEST_POLICY_PORT'] ??= String(await freePort()));
 

@@ -1,7 +1,6 @@
 // Each cause's wrong and alternative fixes, and ten minutes without a fix, on each of its hosts.
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../sampling.ts';
-import { inShard } from '../shard.ts';
 import { Attempt, codeFor } from './attempt.ts';
 import { allCauses, isSelectedCause, type IncidentCause } from './causes.ts';
 import { proveReferenceFix } from './prove.ts';
@@ -70,8 +69,6 @@ test('the fixes that CI tries get every kind of verdict', () => {
   expect(verdicts).toEqual(new Set(['failed', 'refused', 'relapsed', 'passed']));
 });
 
-for (const { name, prove, title } of inShard(
-  chosen.filter(({ cause }) => isSelectedCause(cause)),
-)) {
+for (const { name, prove, title } of chosen.filter(({ cause }) => isSelectedCause(cause))) {
   describe(name, () => test(title, prove));
 }

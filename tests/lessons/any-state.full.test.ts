@@ -10,7 +10,6 @@ import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { teamLessons } from '../../labs/lessons/kit/teams/team.ts';
 import { objectAt } from '../../labs/observers/objects.ts';
 import { sampled } from '../sampling.ts';
-import { inShard } from '../shard.ts';
 import { selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
 import { applyAction, pickDisturbances } from './disturbances.ts';
 import { essentialActionOf, leaveOut } from './essential-action.ts';
@@ -55,7 +54,7 @@ const tested = selectedLessons.filter(({ words }) =>
   [...inNewCluster, ...withoutAction, ...inBrokenCluster].some(({ lab }) => lab === words.id),
 );
 
-describe.each(inShard(tested))('the lab $words.id', (lesson) => {
+describe.each(tested)('the lab $words.id', (lesson) => {
   const ids = lesson.words.steps.map(({ id }) => id);
   const isOwn = ({ lab }: { lab: string }): boolean => lab === lesson.words.id;
 

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { findLesson } from '../../labs/lessons/index.ts';
 import { labsOf } from '../../src/curriculum/chapters.ts';
 import { sampled } from '../sampling.ts';
-import { inShard } from '../shard.ts';
 import { readChapters } from './chapter-text.ts';
 import { expectTasksInTurn } from './checklist-reader.ts';
 import { isSelected } from './selected-lessons.ts';
@@ -28,12 +27,12 @@ const plays = [
   ...atOtherPaces.flatMap((chapter) => [0, 180].map((pauseS) => ({ ...chapter, pauseS }))),
 ];
 
-describe.each(inShard(plays.filter(({ lab }) => isSelected(lab))))('$name', ({ lab, pauseS }) => {
+describe.each(plays.filter(({ lab }) => isSelected(lab)))('$name', ({ lab, pauseS }) => {
   test(`ticks off each task when it is done and not before, with pauses of ${pauseS} s`, () =>
     expectTasksInTurn(findLesson(lab)!, pauseS));
 });
 
-describe.each(inShard(selected).filter(({ name }) => pageFiles.has(name)))('$name', ({ name }) => {
+describe.each(selected.filter(({ name }) => pageFiles.has(name)))('$name', ({ name }) => {
   const labs = labsOf(name).map((lab) => findLesson(lab)!.words);
   const minutes = labs.reduce((sum, lab) => sum + lab.minutes, 0);
   const steps = labs.flatMap((lab) => lab.steps);

@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { playStep } from '../../labs/host/steps/play-step.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
-import { inShard } from '../shard.ts';
 import { followText } from './chapter-reader.ts';
 import { readChapters } from './chapter-text.ts';
 import { selectedLessons, explainUnpassedStep } from './selected-lessons.ts';
@@ -14,7 +13,7 @@ const chapters = readChapters();
  * Every lab is a test: no step is passed when it opens, and each printed solution passes its own
  * step but no later one.
  */
-describe.each(inShard(selectedLessons))('the lab $words.id', (lesson) => {
+describe.each(selectedLessons)('the lab $words.id', (lesson) => {
   const { steps } = lesson.words;
 
   test('has exactly one check for each step', () => {

@@ -6,12 +6,11 @@ import { readText } from '../../src/figures/scenes/hash-file.ts';
 import { committedFileOf } from '../../src/figures/scenes/scene-cache.ts';
 import { formatScenes } from '../../src/figures/scenes/scene-file.ts';
 import { simulate } from '../../src/figures/scenes/scenes.ts';
-import { inShard } from '../shard.ts';
 import { isSelected } from './selected-lessons.ts';
 
 const keys = listCommittedKeys().filter((key) => isSelected(labOfKey(key)));
 
-test.each(inShard(keys))('the committed scenes of %s match the simulator', async (key) => {
+test.each(keys)('the committed scenes of %s match the simulator', async (key) => {
   const file = committedFileOf(key);
   const change = describeChange(readText(file), formatScenes(await simulate(key)));
   const command = `\`npm run scenes -- ${labOfKey(key)}\`, or \`npm run scenes\` for every lab`;

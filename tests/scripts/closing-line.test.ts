@@ -1,31 +1,46 @@
 import { describe, expect, test } from 'vitest';
-import { countPlaywright, countVitest, settle } from '../../scripts/test/runner/test-counts.mjs';
+import {
+  formatResults,
+  readPlaywright,
+  readVitest,
+  settle,
+} from '../../scripts/test/runner/results.ts';
 
-const loaded = { status: 'failed', assertionResults: [{ status: 'failed' }] };
-const unloaded = { status: 'failed', assertionResults: [] };
+const loaded = {
+  name: 'a.test.ts',
+  status: 'failed',
+  assertionResults: [{ status: 'failed', title: 'adds', failureMessages: ['1 is\n  not 2'] }],
+};
+const unloaded = { name: 'b.test.ts', status: 'failed', message: 'no x', assertionResults: [] };
 
-describe('the test run’s summary line', () => {
-  test('uses the totals that Vitest reports', () => {
-    const report = { numPassedTests: 3, numFailedTests: 1, testResults: [loaded] };
-    expect(countVitest(report)).toEqual({ passed: 3, failed: 1 });
+describe('the end of a test run', () => {
+  test('has a line for each failure, and counts a file that could not be loaded as one', () => {
+    const result = readVitest({ numPassedTests: 3, testResults: [loaded, unloaded] } as never);
+    expect(formatResults([result, { passed: 1, failures: [] }]).split('\n')).toEqual([
+      'Failed: a.test.ts › adds: 1 is not 2',
+      'Failed: b.test.ts › no x',
+      '4 passed, 2 failed',
+    ]);
   });
 
-  test('counts a file that could not be loaded as one failure', () => {
-    const report = { numPassedTests: 3, numFailedTests: 1, testResults: [loaded, unloaded] };
-    expect(countVitest(report)).toEqual({ passed: 3, failed: 2 });
+  test('counts a flaky browser test as failed, also inside a group', () => {
+    const specs = ['expected', 'unexpected', 'flaky'].map((status) => ({
+      file: 'a.spec.ts',
+      title: status,
+      tests: [{ status, results: [{ error: { stack: 'late' } }] }],
+    }));
+    const report = { stats: { expected: 1 }, suites: [{ specs: [], suites: [{ specs }] }] };
+    expect(readPlaywright(report as never)).toEqual({
+      passed: 1,
+      failures: ['a.spec.ts › unexpected: late', 'a.spec.ts › flaky: late'],
+    });
   });
 
-  test('counts a flaky browser test as failed', () => {
-    const stats = { expected: 5, unexpected: 1, flaky: 1, skipped: 0 };
-    expect(countPlaywright({ stats })).toEqual({ passed: 5, failed: 2 });
-  });
-
-  test('counts a runner that crashed or ran no tests as one failure', () => {
-    expect(settle({ passed: 4, failed: 0 }, 0)).toEqual({ passed: 4, failed: 0 });
-    expect(settle({ passed: 4, failed: 2 }, 1)).toEqual({ passed: 4, failed: 2 });
-    expect(settle({ passed: 4, failed: 0 }, 1)).toEqual({ passed: 4, failed: 1 });
-    expect(settle({ passed: 4, failed: 0 }, null)).toEqual({ passed: 4, failed: 1 });
-    expect(settle({ passed: 0, failed: 0 }, 0)).toEqual({ passed: 0, failed: 1 });
-    expect(settle(undefined, 0)).toEqual({ passed: 0, failed: 1 });
+  test('counts a runner that crashed as one failure', () => {
+    const count = (failures: string[], exitCode: number | null): number =>
+      settle('Vitest', { passed: 4, failures }, exitCode).failures.length;
+    expect([count([], 0), count(['a', 'b'], 1), count([], 1), count([], null)]).toEqual([
+      0, 2, 1, 1,
+    ]);
   });
 });

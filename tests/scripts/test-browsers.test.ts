@@ -15,8 +15,8 @@ test.each([undefined, 'false'])('with CI=%s a missing browser is skipped', (valu
   vi.stubEnv('CI', value);
   expect(checkBrowsers(['chromium', 'firefox'])).toEqual({
     projects: ['firefox'],
-    notices: [expect.stringMatching(/^Skipped: the chromium tests.*`.* install .*`/)],
-    failed: 0,
+    skipped: [expect.stringMatching(/^the chromium browser tests.*`.* install .*`/)],
+    failures: [],
   });
 });
 
@@ -24,7 +24,7 @@ test('in CI a missing browser is a failure', () => {
   vi.stubEnv('CI', 'true');
   expect(checkBrowsers(['chromium', 'firefox'])).toMatchObject({
     projects: ['firefox'],
-    failed: 1,
+    failures: [expect.stringContaining('No Chrome or Chromium found')],
   });
 });
 

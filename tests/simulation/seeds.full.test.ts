@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { sampled } from '../sampling.ts';
-import { inShard } from '../shard.ts';
 import { formatFailure } from './failure.ts';
 import { simulate } from './simulation.ts';
 
@@ -9,7 +8,7 @@ const seeds = sampled(4_000, { ci: 50, deep: 250 });
 const SEEDS_PER_TEST = 10;
 const batches = Map.groupBy(seeds, (_, at) => Math.floor(at / SEEDS_PER_TEST)).values();
 
-for (const batch of inShard([...batches])) {
+for (const batch of batches) {
   test(`etcd holds its invariants under faults, for seeds ${batch[0]} … ${batch.at(-1)}`, () => {
     for (const seed of batch) {
       const outcome = simulate({ seed: String(seed) });

@@ -7,7 +7,6 @@ import { followText } from '../lessons/chapter-reader.ts';
 import { readChapter, readChapters, readParts, type Chapter } from '../lessons/chapter-text.ts';
 import { findPageFaults } from '../lessons/follow-page.ts';
 import { isSelected } from '../lessons/selected-lessons.ts';
-import { inShard } from '../shard.ts';
 
 const KEPT = 'tests/team/kept';
 /** 0.3.0's checklists have the same commands as 0.2.0's pages, so it has none of its own. */
@@ -36,7 +35,7 @@ const pages = RELEASES.flatMap((release) =>
 const todays = new Set(readChapters().map(({ actions, lab }) => JSON.stringify([lab, actions])));
 const differs = ({ actions, lab }: Chapter): boolean => !todays.has(JSON.stringify([lab, actions]));
 
-for (const page of inShard(pages.filter(differs))) {
+for (const page of pages.filter(differs)) {
   test(`${page.file} passes on the lab ${page.lab}`, async () => {
     expect(page.markedSteps).not.toEqual([]);
     expect(await findPageFaults(page, 0)).toEqual([]);
@@ -47,7 +46,7 @@ const wholePages = readdirSync(`${KEPT}/on-course-labs`)
   .map((file) => readChapter(file, read(`on-course-labs/${file}`)))
   .filter(({ name }) => isSelected(name));
 
-test.each(inShard(wholePages))('the page on the lab $name prints what it says', async (page) => {
+test.each(wholePages)('the page on the lab $name prints what it says', async (page) => {
   const session = await openSession({ lesson: findLesson(page.name)! });
   expect(followText(session, page.actions, 0)).toEqual([]);
 });

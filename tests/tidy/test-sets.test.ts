@@ -1,9 +1,21 @@
+import { execFileSync } from 'node:child_process';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../labs/lessons/index.ts';
-import { listNodeTests, quickSpecPattern, setOf } from '../../scripts/test/runner/test-sets.mjs';
+import playwright from '../../playwright.config.ts';
 
-const quick = listNodeTests('quick');
+/** Lines of the form `[PROJECT] FILE`. */
+const listed = execFileSync(
+  process.execPath,
+  ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly'],
+  { encoding: 'utf8' },
+);
+
+function filesOf(set: string): string[] {
+  return listed.match(new RegExp(`(?<=^\\[${set}(?:-site)?\\] ).*`, 'gm')) ?? [];
+}
+
+const quick = filesOf('quick');
 
 function foldersOf(path: string): string[] {
   const entries = readdirSync(path, { withFileTypes: true });
@@ -16,24 +28,24 @@ test('every Node test file is in exactly one set', () => {
       .filter((file) => /\.test\.\w+$/.test(file))
       .map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
   );
-  expect([...quick, ...listNodeTests('full')].sort()).toEqual(all.sort());
+  expect([...quick, ...filesOf('full')].sort()).toEqual(all.sort());
 });
 
-test('a new test file is in the quick set unless its name says otherwise', () => {
-  expect(setOf('tests/host/new.test.ts')).toBe('quick');
-  expect(setOf('tests/host/new.full.test.ts')).toBe('full');
+test('a test file is in the quick set unless its name says otherwise', () => {
+  expect(quick.filter((file) => file.includes('.full.'))).toEqual([]);
+  expect(filesOf('full').filter((file) => !file.endsWith('.full.test.ts'))).toEqual([]);
 });
 
 test.each([
-  ['chromium search.spec.ts title', true],
-  ['chromium lab-new.spec.ts title', true],
-  ['chromium lab.full.spec.ts title @smoke', true],
-  ['chromium lab.full.spec.ts title', false],
-  ['chromium new.spec.ts like lab.full.spec.ts', true],
-  ['chromium webcontainer\\moves.full.spec.ts title', false],
-  ['firefox new.spec.ts title @smoke @firefox', false],
+  ['quick search.spec.ts title', true],
+  ['quick lab-new.spec.ts title', true],
+  ['quick lab.full.spec.ts title @smoke', true],
+  ['quick lab.full.spec.ts title', false],
+  ['quick new.spec.ts like lab.full.spec.ts', true],
+  ['quick webcontainer\\moves.full.spec.ts title', false],
 ])('the browser test "%s" is in the quick set: %s', (title, isQuick) => {
-  expect(new RegExp(quickSpecPattern).test(title)).toBe(isQuick);
+  const { grep } = playwright.projects!.find(({ name }) => name === 'quick')!;
+  expect((grep as RegExp).test(title)).toBe(isQuick);
 });
 
 describe('sampling', () => {
@@ -46,7 +58,6 @@ describe('sampling', () => {
     const deciding = tests.filter(({ code }) => /env\[['"](?:DEEP|QUORATE_WHOLE_SET)/.test(code));
     expect(deciding.map(({ file }) => file).sort(), 'Use tests/sampling.ts').toEqual([
       'tests/sampling.ts',
-      'tests/scripts/select-tests.test.ts',
     ]);
   });
 

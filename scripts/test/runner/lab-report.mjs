@@ -1,7 +1,6 @@
 // The output of `npm run test:lab`, for a lab's author: one line for each test, with the reason
 // under each failure. An unexpected error is printed in full.
 import { basename } from 'node:path';
-import { formatSlowest } from './file-results.ts';
 
 /** These tests are about the page, and all others are about the lab. */
 const ofPages = /chapters\.full\.test/;
@@ -27,13 +26,8 @@ export default class LabReport {
   onTestRunEnd(modules, loose) {
     const errors = [...modules.flatMap((module) => module.errors()), ...loose];
     for (const error of errors) console.log(`✗ ${describeError(error)}`);
-    const files = modules.map((module) => ({
-      file: module.relativeModuleId,
-      seconds: module.diagnostic().duration / 1_000,
-    }));
     const { passed, failed } = this.#counts;
-    const total = `${passed} passed, ${failed + errors.length} failed`;
-    console.log(['', ...formatSlowest(files), total].join('\n'));
+    console.log(`\n${passed} passed, ${failed + errors.length} failed`);
   }
 }
 

@@ -2,7 +2,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { getPriority, setPriority } from 'node:os';
-import { root } from './project-files.ts';
+import { fileURLToPath } from 'node:url';
+
+export const root = fileURLToPath(new URL('../../..', import.meta.url));
+
+/** Fewer garbage collections in tools that parse the whole project. */
+export const LARGE_HEAP = ['--min-semi-space-size=64', '--max-semi-space-size=128'];
 
 export interface NodeOptions {
   readonly env?: Readonly<Record<string, string>>;
@@ -10,8 +15,6 @@ export interface NodeOptions {
   readonly isCaptured?: boolean;
   /** Whether the script and its children should let other processes have a core first. */
   readonly isBackground?: boolean;
-  /** Interrupts the script, as Ctrl-C would. */
-  readonly signal?: AbortSignal;
 }
 
 export interface NodeResult {
@@ -31,13 +34,10 @@ export async function runNode(args: readonly string[], how: NodeOptions = {}): P
     stdio: how.isCaptured ? 'pipe' : 'inherit',
   });
   if (how.isBackground && child.pid) setPriority(child.pid, Math.min(19, getPriority() + NICENESS));
-  const interrupt = (): void => void child.kill('SIGINT');
-  how.signal?.addEventListener('abort', interrupt);
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream?.setEncoding('utf8').on('data', (text: string) => (output += text));
   }
   const [exitCode] = (await once(child, 'close')) as [number | null];
-  how.signal?.removeEventListener('abort', interrupt);
   return { exitCode, output, seconds: (performance.now() - startMs) / 1_000 };
 }

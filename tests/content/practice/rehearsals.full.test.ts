@@ -6,7 +6,6 @@ import { readRunbook } from '../../../src/runbooks/runbooks.ts';
 import { listProcedures } from '../../../src/tested/catalogue.ts';
 import { sampled } from '../../sampling.ts';
 import { describeError, fence, read } from '../../markdown/lab-files.ts';
-import { inShard } from '../../shard.ts';
 import { readBlocks } from '../reference/blocks.ts';
 
 const TIMEOUT_MS = 300_000;
@@ -59,7 +58,7 @@ const published = [...readRehearsals(), ...readChangeRehearsals()];
 const rehearsals = [...published, ...otherStates];
 const chosen = sampled(rehearsals, { ci: published.length, deep: 11 });
 
-test.each(inShard(chosen))(
+test.each(chosen)(
   'the rehearsal $name passes',
   async ({ name, text }) => {
     const onControlPlane = (lines: string[] = []): string => fence('sh on=cp-1', ...lines);

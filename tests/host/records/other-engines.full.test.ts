@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import { isSelected } from '../../lessons/selected-lessons.ts';
 import { sampled } from '../../sampling.ts';
-import { inShard } from '../../shard.ts';
 import { onDisturbedEngine } from './disturbed-engine.ts';
 import { expectSampleOpens, labOfSample } from './replay-sample.ts';
 import { companionOf, readJson, type Sample } from './sample-files.ts';
@@ -24,7 +23,7 @@ const frozen = sampled(migrated, {
   deep: 10,
 });
 
-test.each(inShard(frozen.filter(isWanted)))('the frozen build migrates %s', async (name) => {
+test.each(frozen.filter(isWanted))('the frozen build migrates %s', async (name) => {
   const file = sampleFiles.get(name)!;
   const saved = await readSavedLab(readJson<Sample>(file));
   expect(await runMigration(saved)).toEqual(readJson(companionOf(file, 'migrations')));
@@ -47,7 +46,7 @@ const disturbed = sampled(
   },
 );
 
-test.each(inShard(disturbed.filter(({ name }) => isWanted(name))))(
+test.each(disturbed.filter(({ name }) => isWanted(name)))(
   'the saved lab $name is fully restored on the disturbed engine $engine',
   ({ engine, name }) => onDisturbedEngine(engine, () => expectSampleOpens(name)),
 );

@@ -1,5 +1,4 @@
-import { inShard } from '../../shard.ts';
 import { testSamples } from './replay-sample.ts';
 import { fullSetSamples } from './sample-sets.ts';
 
-testSamples(inShard(fullSetSamples));
+testSamples(fullSetSamples);

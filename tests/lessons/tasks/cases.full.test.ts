@@ -3,7 +3,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sampled } from '../../sampling.ts';
-import { inShard } from '../../shard.ts';
 import { isSelected } from '../selected-lessons.ts';
 import { checkResult, parseCases, playCase } from './task-cases.ts';
 
@@ -18,7 +17,7 @@ const selected = sampled(cases, {
   name: ({ lab }) => lab,
 });
 
-test.each(inShard(selected))('$lab: $name', async (one) => {
+test.each(selected)('$lab: $name', async (one) => {
   const result = await playCase(one);
   expect(checkResult(one, result)).toBeUndefined();
   if (one.advice === 'nothing') expect(result.advice, 'nothing was tried').toBe('');

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { labs } from '../../../labs/lessons/index.ts';
 import { sampled } from '../../sampling.ts';
-import { inShard } from '../../shard.ts';
 import { isSelected } from '../selected-lessons.ts';
 import { tryVariants } from './try-variants.ts';
 
@@ -20,12 +19,9 @@ const selected = sampled(
   { ci: withEveryCheck, deep: 9, name: ({ words }) => words.id },
 ).filter(({ words }) => isSelected(words.id));
 
-test.each(inShard(selected))(
-  '$words.id judges the answers derived from its tasks',
-  async (lesson) => {
-    const { equivalent, problems, wrong } = await tryVariants(lesson);
-    expect(problems).toEqual([]);
-    if (withEveryCheck.includes(lesson.words.id))
-      expect(Math.min(equivalent, wrong)).toBeGreaterThan(3);
-  },
-);
+test.each(selected)('$words.id judges the answers derived from its tasks', async (lesson) => {
+  const { equivalent, problems, wrong } = await tryVariants(lesson);
+  expect(problems).toEqual([]);
+  if (withEveryCheck.includes(lesson.words.id))
+    expect(Math.min(equivalent, wrong)).toBeGreaterThan(3);
+});

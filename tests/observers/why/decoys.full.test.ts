@@ -11,7 +11,6 @@ import type { ComponentState } from '../../../labs/observers/state/state-shape.t
 import { findOutage } from '../../../labs/observers/trace/blocked.ts';
 import { isFailure } from '../../../labs/observers/why/index.ts';
 import { sampled } from '../../sampling.ts';
-import { inShard } from '../../shard.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { listDecoys, listScenarios, SETUP } from './random-faults.ts';
 import { listSubjects } from './subjects.ts';
@@ -76,58 +75,55 @@ const seeds = sampled(PLAIN_SEEDS + 2 * HISTORIES, {
   deep: 28,
 });
 
-test.each(inShard(seeds))(
-  'the chain blames the faults and no decoy, with seed %i',
-  async (seed) => {
-    const random = new Random(`why ${seed}`);
-    const isPlain = seed <= PLAIN_SEEDS;
-    const {
-      before = [],
-      faults,
-      namespace = 'default',
-      repair,
-      subject,
-      trigger,
-    } = isPlain
-      ? listScenarios(random)[(seed * STRIDE) % SCENARIOS]!
-      : listHistories(random)[(seed - PLAIN_SEEDS - 1) % HISTORIES]!;
-    const lab = open();
-    const runDecoy = (): void => void lab.run(random.pick(listDecoys(random, faults)));
-    for (const line of [...SETUP, ...before]) lab.run(line);
+test.each(seeds)('the chain blames the faults and no decoy, with seed %i', async (seed) => {
+  const random = new Random(`why ${seed}`);
+  const isPlain = seed <= PLAIN_SEEDS;
+  const {
+    before = [],
+    faults,
+    namespace = 'default',
+    repair,
+    subject,
+    trigger,
+  } = isPlain
+    ? listScenarios(random)[(seed * STRIDE) % SCENARIOS]!
+    : listHistories(random)[(seed - PLAIN_SEEDS - 1) % HISTORIES]!;
+  const lab = open();
+  const runDecoy = (): void => void lab.run(random.pick(listDecoys(random, faults)));
+  for (const line of [...SETUP, ...before]) lab.run(line);
+  runDecoy();
+  const faultInputs = faults.map((line) => {
+    const input = lab.session.record.length;
+    lab.run(line);
     runDecoy();
-    const faultInputs = faults.map((line) => {
-      const input = lab.session.record.length;
-      lab.run(line);
-      runDecoy();
-      return input;
-    });
-    if (!isPlain) for (const line of random.pick(listUndoneDecoys())) lab.run(line);
-    lab.run('! wait 75s');
-    runDecoy();
-    if (trigger) lab.run(trigger);
-    if (subject !== 'command') lab.run('! wait 25s');
-    if (repair) lab.run(repair[0]);
+    return input;
+  });
+  if (!isPlain) for (const line of random.pick(listUndoneDecoys())) lab.run(line);
+  lab.run('! wait 75s');
+  runDecoy();
+  if (trigger) lab.run(trigger);
+  if (subject !== 'command') lab.run('! wait 25s');
+  if (repair) lab.run(repair[0]);
 
-    const answer = lab.why({ subject, namespace });
-    const story = [...faults, ...formatWhy(answer)].join('\n');
-    const blamed = answer.links.flatMap(({ causes = [] }) => causes.map(({ input }) => input));
-    expect(answer.outcome, story).toBe('explained');
-    expect(new Set(blamed), story).toEqual(new Set(faultInputs));
-    if (repair) expect(answer.summary, story).toMatch(repair[1]);
+  const answer = lab.why({ subject, namespace });
+  const story = [...faults, ...formatWhy(answer)].join('\n');
+  const blamed = answer.links.flatMap(({ causes = [] }) => causes.map(({ input }) => input));
+  expect(answer.outcome, story).toBe('explained');
+  expect(new Set(blamed), story).toEqual(new Set(faultInputs));
+  if (repair) expect(answer.summary, story).toMatch(repair[1]);
 
-    expect(findDisagreements(lab), story).toEqual([]);
+  expect(findDisagreements(lab), story).toEqual([]);
 
-    const { endUs, record } = lab.session.recording(0);
-    const without = open();
-    const rest = record.filter((_, input) => !blamed.includes(input));
-    await playRecord(without.session, { endUs, record: rest });
-    without.run('! wait 1s');
-    const after = without.why({ subject, namespace });
-    const isGone = /healthy|working/.test(after.outcome) || after.summary.startsWith('There’s no ');
-    expect(isGone, `${story}\nWithout those:\n${formatWhy(after).join('\n')}`).toBe(true);
+  const { endUs, record } = lab.session.recording(0);
+  const without = open();
+  const rest = record.filter((_, input) => !blamed.includes(input));
+  await playRecord(without.session, { endUs, record: rest });
+  without.run('! wait 1s');
+  const after = without.why({ subject, namespace });
+  const isGone = /healthy|working/.test(after.outcome) || after.summary.startsWith('There’s no ');
+  expect(isGone, `${story}\nWithout those:\n${formatWhy(after).join('\n')}`).toBe(true);
 
-    for (const { command, shows } of answer.links.flatMap(({ evidence }) => evidence ?? [])) {
-      expect(lab.run(`$ ${command}`).join('\n'), `${story}\n$ ${command}`).toContain(shows);
-    }
-  },
-);
+  for (const { command, shows } of answer.links.flatMap(({ evidence }) => evidence ?? [])) {
+    expect(lab.run(`$ ${command}`).join('\n'), `${story}\n$ ${command}`).toContain(shows);
+  }
+});

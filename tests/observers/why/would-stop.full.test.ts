@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { formatWhy } from '../../../labs/host/reporter/why-text.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
 import { freshSeed, sampled } from '../../sampling.ts';
-import { inShard } from '../../shard.ts';
 import { LabDriver } from '../../transcripts/lab-driver.ts';
 import { hostsOf } from '../health/faults.ts';
 import { DEPLOY_SHOP } from '../health/health-lab.ts';
@@ -94,7 +93,7 @@ const runs = [
   ...SCENARIOS.map((scenario) => [...scenario, FULL_WAITS] as const),
 ];
 
-test.each(inShard(sampled(runs, { ci: 1 })))(
+test.each(sampled(runs, { ci: 1 }))(
   'only the named hosts stop %s with %s',
   async (cluster, state, listLines, { afterS, beforeS }) => {
     const seed = freshSeed(`${cluster} ${state}`);
@@ -138,7 +137,7 @@ test.each(inShard(sampled(runs, { ci: 1 })))(
   },
 );
 
-test.each(inShard(sampled(['kubelets'])))('an app won’t outlast its %s', () => {
+test.each(sampled(['kubelets']))('an app won’t outlast its %s', () => {
   const lab = open('stacked-1-2', 0);
   for (const line of [`$ ${DEPLOY_SHOP}`, '! stop worker-1 kubelet']) lab.run(line);
   expect(lab.why({ subject: SHOP }).wouldStop!.text).not.toContain(ENDING);
@@ -151,26 +150,23 @@ test.each(inShard(sampled(['kubelets'])))('an app won’t outlast its %s', () =>
 });
 
 // With this seed, cp-2 gets worker-1's heartbeats, and only the other requests of worker-2.
-test.each(inShard([3388747666]))(
-  'heartbeats have their own connection, with the seed %i',
-  (seed) => {
-    const lab = open('stacked-3-2', seed);
-    for (const line of [`$ ${DEPLOY_SHOP}`, '! cut cp-2 cp-3', '! wait 40s']) lab.run(line);
-    const ask = (subject: string): string => formatWhy(lab.why({ subject })).join('\n');
-    expect(ask('worker-2/kubelet')).toContain('through the load balancer leads to cp-2');
-    expect(ask('worker-2/kubelet')).toContain('but some of its requests to the API fail');
-    expect(ask('node/worker-1')).toContain('its heartbeats have stopped');
-    expect(ask('node/worker-2')).not.toContain('heartbeats');
-    expect(ask(SHOP)).toContain('No heartbeats arrive from worker-1, but');
-    expect(lab.why({ subject: SHOP }).wouldStop!.hosts).toEqual([]);
-    lab.run('! wait 20s');
-    const nodes = lab.run('$ kubectl get nodes').join('\n');
-    expect(nodes).toMatch(/worker-1 +NotReady.*\nworker-2 +Ready/);
-  },
-);
+test.each([3388747666])('heartbeats have their own connection, with the seed %i', (seed) => {
+  const lab = open('stacked-3-2', seed);
+  for (const line of [`$ ${DEPLOY_SHOP}`, '! cut cp-2 cp-3', '! wait 40s']) lab.run(line);
+  const ask = (subject: string): string => formatWhy(lab.why({ subject })).join('\n');
+  expect(ask('worker-2/kubelet')).toContain('through the load balancer leads to cp-2');
+  expect(ask('worker-2/kubelet')).toContain('but some of its requests to the API fail');
+  expect(ask('node/worker-1')).toContain('its heartbeats have stopped');
+  expect(ask('node/worker-2')).not.toContain('heartbeats');
+  expect(ask(SHOP)).toContain('No heartbeats arrive from worker-1, but');
+  expect(lab.why({ subject: SHOP }).wouldStop!.hosts).toEqual([]);
+  lab.run('! wait 20s');
+  const nodes = lab.run('$ kubectl get nodes').join('\n');
+  expect(nodes).toMatch(/worker-1 +NotReady.*\nworker-2 +Ready/);
+});
 
 // With this seed, cp-2 gets both workers' heartbeats, but not worker-1's other requests.
-test.each(inShard([2415176661]))(
+test.each([2415176661])(
   'a kubelet without heartbeats can keep its pods ready, with the seed %i',
   (seed) => {
     const lab = open('stacked-3-2', seed);
@@ -184,7 +180,7 @@ test.each(inShard([2415176661]))(
   },
 );
 
-test.each(inShard(['cp-1']))('stale rules on %s outlast a lost node', (host) => {
+test.each(['cp-1'])('stale rules on %s outlast a lost node', (host) => {
   const lab = open('stacked-1-2', 0);
   const forecast = (): string => lab.why({ subject: SHOP }).wouldStop!.text;
   lab.run(`$ ${DEPLOY_SHOP}`);
@@ -193,17 +189,14 @@ test.each(inShard(['cp-1']))('stale rules on %s outlast a lost node', (host) => 
   expect(forecast()).toContain('some requests would keep failing');
 });
 
-test.each(inShard(sampled(['publishNotReadyAddresses'])))(
-  'a silent node keeps serving with %s',
-  (field) => {
-    const lab = open('stacked-1-2', 0);
-    const patch = `$ kubectl patch service shop -p '{"spec":{"${field}":true}}'`;
-    for (const line of [`$ ${DEPLOY_SHOP}`, patch, '! stop worker-2 kubelet']) lab.run(line);
-    expect(lab.why({ subject: SHOP }).wouldStop!.hosts).toEqual([]);
-    for (const line of [off('worker-1'), '! wait 70s']) lab.run(line);
-    expect(works(lab, SHOP)).toBe(true);
-  },
-);
+test.each(sampled(['publishNotReadyAddresses']))('a silent node keeps serving with %s', (field) => {
+  const lab = open('stacked-1-2', 0);
+  const patch = `$ kubectl patch service shop -p '{"spec":{"${field}":true}}'`;
+  for (const line of [`$ ${DEPLOY_SHOP}`, patch, '! stop worker-2 kubelet']) lab.run(line);
+  expect(lab.why({ subject: SHOP }).wouldStop!.hosts).toEqual([]);
+  for (const line of [off('worker-1'), '! wait 70s']) lab.run(line);
+  expect(works(lab, SHOP)).toBe(true);
+});
 
 const RECOVERIES = [
   ['would come back in about 6 minutes', '$ true'],
@@ -211,7 +204,7 @@ const RECOVERIES = [
   ['none can take its pods', '$ kubectl cordon worker-1 worker-2'],
 ] as const;
 
-test.each(inShard(sampled(RECOVERIES)))('a lone replica: %s', (forecast, line) => {
+test.each(sampled(RECOVERIES))('a lone replica: %s', (forecast, line) => {
   const lab = open('stacked-1-2', 0);
   for (const one of [`$ ${DEPLOY_SHOP}`, ONE_REPLICA, line, '! wait 30s']) lab.run(one);
   const { hosts, text } = lab.why({ subject: SHOP }).wouldStop!;
