@@ -1,3 +1,8 @@
+/*
+ * `kubectl apply`. By default, object.ts computes a three-way patch from the
+ * `last-applied-configuration` annotation. server-side.ts sends the whole manifest instead, and
+ * migrate-managers.ts hands fields over when an object moves to server-side apply.
+ */
 import type { KubeObject } from '../../../../cluster/api/index.ts';
 import { loadModule, type Task } from '../../../../cluster/kernel/index.ts';
 import { machineOf, resolvePath } from '../../../../cluster/machine/index.ts';

@@ -1,3 +1,8 @@
+/*
+ * `kubectl config`. These commands work on the kubeconfig, and never call the API server. This file
+ * lists them, set.ts and remove.ts change entries, flatten.ts embeds certificates and keys, and
+ * file.ts reads and writes the file.
+ */
 import {
   currentContext,
   type AuthInfo,

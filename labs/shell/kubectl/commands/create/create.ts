@@ -1,3 +1,8 @@
+/*
+ * `kubectl create`. This file creates objects from files, and lists the subcommands. Most other
+ * files here build one kind from flags, as `kubectl create deployment` does, and object.ts sends
+ * and prints the result.
+ */
 import { copyOf, type KubeObject } from '../../../../cluster/api/index.ts';
 import type { Task } from '../../../../cluster/kernel/index.ts';
 import { printChange, readDryRun, usageFailure, writeQuery } from '../../objects/change.ts';

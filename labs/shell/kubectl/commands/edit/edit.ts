@@ -1,3 +1,8 @@
+/*
+ * `kubectl edit` fetches an object, opens it in the editor that `KUBE_EDITOR` or `EDITOR` names,
+ * and sends the changes as a patch. If the edit is rejected, results.ts explains why in a comment,
+ * and the file is reopened.
+ */
 import { isSame, type JsonFields, type KubeObject } from '../../../../cluster/api/index.ts';
 import { createTwoWayPatch } from '../../../../cluster/api/strategic-diff.ts';
 import { parseDocuments } from '../../../../cluster/encoding/yaml/yaml.ts';

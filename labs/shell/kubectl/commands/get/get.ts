@@ -1,3 +1,8 @@
+/*
+ * `kubectl get` lists objects, and watch.ts adds `--watch`. By default, it asks the API server for
+ * a table, so the columns are defined with each kind in labs/cluster/api/. The other output formats
+ * are in ../../printers/.
+ */
 import type { KubeList, KubeObject } from '../../../../cluster/api/index.ts';
 import { loadModule, type Task } from '../../../../cluster/kernel/index.ts';
 import type { Client } from '../../client/client.ts';

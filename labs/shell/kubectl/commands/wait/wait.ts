@@ -1,3 +1,8 @@
+/*
+ * `kubectl wait`. condition.ts parses and evaluates `--for`, and deleted.ts waits for objects to
+ * disappear. `kubectl delete` uses that too, which is why a delete blocks until the grace period
+ * ends.
+ */
 import { notFound, type KubeObject } from '../../../../cluster/api/index.ts';
 import { SECOND, sleep, type Task } from '../../../../cluster/kernel/index.ts';
 import { printChange } from '../../objects/change.ts';
