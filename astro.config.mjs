@@ -167,6 +167,7 @@ export default defineConfig({
     optimizeDeps: {
       include: [
         ...markdownPackages,
+        '@exodus/bytes/encoding-browser.js',
         're2js',
         'sucrase',
         'unbash',

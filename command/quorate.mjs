@@ -210,7 +210,7 @@ async function printLink([file, extra], { site }) {
  * @param {import('./own-parts.mjs').Place} place
  */
 async function assembleSite(settingsFile, labsFolder, place) {
-  const settings = readOwn(settingsFile, labsFolder !== undefined);
+  const settings = await readOwn(settingsFile, labsFolder !== undefined);
   if (labsFolder === undefined) return { files: openSite(settings, place), pages: [] };
   const reader = await loadReader();
   const folder = readLabFolder(labsFolder, reader, console.warn);
@@ -221,13 +221,13 @@ async function assembleSite(settingsFile, labsFolder, place) {
 /**
  * The settings in `file`, or else those that the package was built with.
  * @param {string | undefined} file @param {boolean} hasLabs
- * @returns {import('./settings.mjs').Settings}
+ * @returns {Promise<import('./settings.mjs').Settings>}
  */
-function readOwn(file, hasLabs) {
+async function readOwn(file, hasLabs) {
   const saved = `${packed}settings.json`;
   const packaged = existsSync(saved) ? JSON.parse(readFileSync(saved, 'utf8')) : {};
   if (file === undefined) return packaged;
-  const settings = readSettings(file);
+  const settings = readSettings(file, (await loadReader()).legacyHookDecode);
   const hasNoTeamPages = existsSync(`${packed}site`) && !existsSync(`${packed}site/team`);
   if (settings.chapters !== undefined && hasNoTeamPages && !hasLabs) {
     throw new Error(

@@ -23,19 +23,20 @@ const schema = JSON.parse(readFileSync(new URL('settings.schema.json', import.me
 /**
  * Reads a file of settings. Errors: one line for each thing that is wrong in it.
  * @param {string} file
+ * @param {(bytes: Uint8Array) => string} decode  a package's, which this folder can't import
  * @returns {Settings}
  */
-export function readSettings(file) {
-  const { $schema: _, mark, ...settings } = parse(file);
+export function readSettings(file, decode) {
+  const { $schema: _, mark, ...settings } = parse(file, decode);
   if (mark === undefined) return settings;
   const name = `${file}: the mark file ${mark}`;
-  const picture = read(resolve(dirname(file), mark), name);
+  const picture = read(resolve(dirname(file), mark), name, decode);
   if (!/<svg[\s>]/.test(picture)) throw new Error(`${name} is not an SVG image.`);
   return { ...settings, mark: picture };
 }
 
-function parse(file) {
-  const text = read(file, file);
+function parse(file, decode) {
+  const text = read(file, file, decode);
   let value;
   try {
     value = JSON.parse(text);
@@ -53,7 +54,7 @@ const readErrors = new Map([
   ['EACCES', "can't be read: permission denied"],
 ]);
 
-function read(file, name) {
+function read(file, name, decode) {
   let bytes;
   try {
     bytes = readFileSync(file);
@@ -61,13 +62,9 @@ function read(file, name) {
     const reason = readErrors.get(error.code) ?? `can't be read: ${error.message}`;
     throw new Error(`${name} ${reason}.`, { cause: error });
   }
-  // Some programs of Windows save UTF-16, and say so by the first two bytes.
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)] ?? 'utf-8';
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch (error) {
-    throw new Error(`${name} is not valid UTF-8. Save it with that encoding.`, { cause: error });
-  }
+  const text = decode(bytes);
+  if (!/[\0\ufffd]/.test(text)) return text;
+  throw new Error(`${name} is not valid UTF-8. Save it with that encoding.`);
 }
 
 /**

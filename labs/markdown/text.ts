@@ -1,4 +1,5 @@
 /* Undoes what editors, wikis and word processors do to a file. */
+import { legacyHookDecode } from '#encoding';
 import { LabFileError } from './markdown-lab.ts';
 
 export const FILE_BYTES_MAX = 100_000;
@@ -8,9 +9,7 @@ export function decodeLabFile(bytes: Uint8Array): string {
   if (bytes.length > FILE_BYTES_MAX) {
     throw new LabFileError(1, `The file is over ${FILE_BYTES_MAX / 1_000} kB. Split it into labs.`);
   }
-  const mark = bytes.subarray(0, 2).join();
-  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[mark] ?? 'utf-8';
-  const text = new TextDecoder(encoding).decode(bytes);
+  const text = legacyHookDecode(bytes);
   const invalid = text.search(/[\0\ufffd]/);
   if (invalid === -1) return text;
   const line = text.slice(0, invalid).split('\n').length;

@@ -3,6 +3,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { legacyHookDecode } from '#encoding';
 import { defaultChapters, ownFiles, packedChapters, packedName } from '../../command/own-parts.mjs';
 import { checkSettings, readSettings } from '../../command/settings.mjs';
 import { teamFolder } from '../../src/curriculum/team-folder.ts';
@@ -19,7 +20,7 @@ const isPacked = process.env.QUORATE_PACKED === '1';
 /** @returns {import('../../command/settings.mjs').Settings} */
 export function readOwnSettings() {
   const path = resolve(fileURLToPath(new URL('../..', import.meta.url)), file);
-  const settings = existsSync(path) ? readSettings(path) : {};
+  const settings = existsSync(path) ? readSettings(path, legacyHookDecode) : {};
   const github = process.env.QUORATE_REPOSITORY;
   if (!github) return settings;
   const [problem] = checkSettings({ reports: { github } });

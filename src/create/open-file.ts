@@ -1,3 +1,4 @@
+import { legacyHookDecode } from '#encoding';
 import type { LabSource } from '../../labs/host/protocol/lab-file.ts';
 import { readLabFile } from '../document/markdown/read-lab-file.ts';
 import { FILE_BYTES_MAX } from '../lab/sharing/make-lab/file-size.ts';
@@ -12,9 +13,7 @@ export async function openFile(file: File): Promise<LabSource | string> {
     const bytes = new Uint8Array(await file.arrayBuffer());
     const reply = await readLabFile({ name, bytes });
     if ('lab' in reply) return reply.lab.source;
-    const mark = bytes.subarray(0, 2).join();
-    const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[mark] ?? 'utf-8';
-    const text = new TextDecoder(encoding).decode(bytes);
+    const text = legacyHookDecode(bytes);
     return text.includes('\0') ? `${file.name} isn’t a text file.` : { name, text };
   } catch {
     return `${file.name} couldn’t be read. Choose one Markdown file.`;

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { closePart, openPart, packedChapters, packedName } from '../../command/own-parts.mjs';
 import schema from '../../command/settings.schema.json' with { type: 'json' };
@@ -11,6 +12,7 @@ import { openSite } from '../../command/site.mjs';
 
 const page = { title: 'Home', address: '/', file: 'content/index.mdx' };
 const parts = ['head', 'mark', 'footer', 'links'].map((part) => openPart(part, page) + closePart);
+const decoder = 'node_modules/@exodus/bytes/encoding-lite.js';
 const teamPage = { 'packed/site/team/us/index.html': `<nav>${packedChapters}</nav>` };
 
 function makePackage(extra: Record<string, string> = {}): string {
@@ -20,6 +22,7 @@ function makePackage(extra: Record<string, string> = {}): string {
   const files = {
     'packed/site/index.html': `${packedName} ${packedChapters} ${parts.join('')}`,
     'packed/site/llms.txt': `## ${packedChapters}`,
+    'packed/reader.mjs': `export * from '${pathToFileURL(decoder)}';`,
     ...extra,
   };
   for (const [path, text] of Object.entries(files)) {

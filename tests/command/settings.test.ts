@@ -2,8 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { legacyHookDecode } from '#encoding';
 import { checkSettings, readSettings } from '../../command/settings.mjs';
 
+const read = (file: string) => readSettings(file, legacyHookDecode);
 const folder = mkdtempSync(join(tmpdir(), 'quorate-settings-'));
 afterAll(() => {
   rmSync(folder, { recursive: true });
@@ -57,9 +59,10 @@ test.each([
 test('a file with a BOM and CRLF is read in UTF-8 or UTF-16, but not in Latin-1', () => {
   const text = '{\r\n  "name": "Grüße"\r\n}\r\n';
   for (const encoding of ['utf8', 'utf16le'] as const) {
-    expect(readSettings(save(Buffer.from(`\uFEFF${text}`, encoding)))).toEqual({ name: 'Grüße' });
+    expect(read(save(Buffer.from(`\uFEFF${text}`, encoding)))).toEqual({ name: 'Grüße' });
   }
-  expect(() => readSettings(save(Buffer.from(text, 'latin1')))).toThrow(/not valid UTF-8/);
+  expect(() => read(save(Buffer.from(text, 'latin1')))).toThrow(/not valid UTF-8/);
+  expect(() => read(save(Buffer.from('{}', 'utf16le')))).toThrow(/not valid UTF-8/);
 });
 
 test.each([
@@ -74,5 +77,5 @@ test.each([
   ['{ "mark": "gone.svg" }', /the mark file gone\.svg doesn't exist/],
   ['{\n  // ours\n  "name": "x"\n}', /line 2: JSON doesn't allow comments/],
 ])('the file %j is rejected with a specific message', (text, message) => {
-  expect(() => readSettings(save(text))).toThrow(message);
+  expect(() => read(save(text))).toThrow(message);
 });

@@ -98,6 +98,7 @@ const packages: [folder: RegExp, name: RegExp][] = [
   [/^labs\/(?:shell\/node|host\/rules)\//, /^sucrase$/],
   [/^labs\/host\/records\/releases\//, /^(?:unbash|re2js|sucrase|@jitl\/quickjs-.*)$/],
   [/^labs\/(?:markdown|adapt)\//, /^(?:mdast(?:-util-[\w-]+)?|micromark-extension-gfm|yaml)$/],
+  [/^labs\/(?:markdown|drill\/manifests|host\/node)\//, /^#encoding$/],
   [/^labs\/host\/quickjs\//, /^@jitl\/quickjs-/],
   [/^labs\/(?:host\/node|host\/webcontainer|drill\/command)\//, /^node:/],
   [/^labs\/host\/runner\//, /^(?:node:.*|sucrase)$/],

@@ -1,4 +1,5 @@
 /* Finds the Kubernetes objects in files, with the line on which each one's document starts. */
+import { legacyHookDecode } from '#encoding';
 import { isFields, type Json, type JsonFields } from '../../cluster/api/index.ts';
 import { parseDocuments, type Documents } from '../../cluster/encoding/yaml/yaml.ts';
 import { normalizeText, straightenYaml } from '../../markdown/text.ts';
@@ -81,9 +82,7 @@ export function printable(text: string): string {
 
 /** Bytes that aren't UTF-8 can only be in comments and free text, which a drill drops. */
 function decode(file: string, bytes: Uint8Array): string {
-  const mark = bytes.subarray(0, 2).join();
-  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[mark] ?? 'utf-8';
-  const text = new TextDecoder(encoding).decode(bytes);
+  const text = legacyHookDecode(bytes);
   if (!text.includes('\0')) return normalizeText(text);
   const why = 'This isn’t UTF-8 text. Unpack it if it’s an archive, or save it as UTF-8.';
   throw new ManifestError(placeAt({ file, line: 1 }, text, text.indexOf('\0')), why);

@@ -1,6 +1,7 @@
 /*
- * What `quorate link` and `--labs` need to know about Markdown labs. The package's command can't
- * import TypeScript, so scripts/release/pack.mjs bundles this file as packed/reader.mjs.
+ * What `quorate link` and `--labs` need to know about Markdown labs, and the decoder for
+ * `--settings`. The package's command can't import TypeScript or other packages, so
+ * scripts/release/pack.mjs bundles this file as packed/reader.mjs.
  */
 import { parse } from 'node:path';
 import { LabFileError } from '../../markdown/index.ts';
@@ -8,6 +9,7 @@ import { readDocument } from '../markdown/read-document.ts';
 import type { LabDocument } from '../protocol/lab-file.ts';
 import { formatError, readLabBytes } from './read-markdown.ts';
 
+export { legacyHookDecode } from '#encoding';
 export { URL_LENGTH_MAX } from '../protocol/compressed-text.ts';
 export { encodeLabFile } from '../protocol/lab-file-link.ts';
 export * from '../protocol/page-links.ts';

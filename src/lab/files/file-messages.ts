@@ -21,7 +21,9 @@ export function formatProblem(problem: Problem, { machine, path }: FileLocation)
     'invalid-path': `A path can have up to ${PATH_LENGTH_MAX} characters, all printable.`,
     'is-directory': `${name} is a directory.`,
     'not-directory': `Part of the path ${codeSpan(path)} is a file, not a directory.`,
-    binary: `${name} is a binary file. Only text files can be edited, uploaded or downloaded.`,
+    binary:
+      `${name} is a binary file. Only text files can be edited, uploaded or downloaded.` +
+      ' If it’s meant to be text, save it as UTF-8.',
     'too-large': `${name} is over the ${EDIT_SIZE_MAX / 1024} KiB limit for editing and uploading.`,
     'too-large-to-download': `${name} is over the ${DOWNLOAD_SIZE_MAX / MIB} MiB download limit.`,
     exists: `${name} already exists on ${machine}.`,

@@ -65,7 +65,7 @@ export async function readExport(file: Blob): Promise<ProgressExport> {
   });
   const decoded = decodeUpload(new Uint8Array(buffer));
   if (decoded === 'binary') {
-    throw new ProgressError('The file contains binary data. A progress file is JSON text.');
+    throw new ProgressError('The file contains binary data. A progress file is JSON in UTF-8.');
   }
   if (decoded === 'unknown-encoding') {
     throw new ProgressError(`The file isn’t valid UTF-8 or UTF-16 text. ${RETRY}`);

@@ -37,7 +37,7 @@ test.each([
   ['a byte order mark', `\ufeff${sample}`],
   ['CRLF', sample.replaceAll('\n', '\r\n')],
   ['UTF-16', Buffer.from(`\ufeff${sample}`, 'utf16le')],
-  ['big-endian UTF-16 without a mark', Buffer.from(sample, 'utf16le').swap16()],
+  ['big-endian UTF-16', Buffer.from(`\ufeff${sample}`, 'utf16le').swap16()],
   [
     'other key order',
     changed({ labs: Object.fromEntries(Object.entries(progress.labs).toReversed()) }),
@@ -67,6 +67,7 @@ test.each([
   ['isn’t a Quorate progress file', 'kind: Pod'],
   ['then “Open a file”', 'https://learn.example/quorum/#lab=eNq\n'],
   ['binary', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0, 0, 0])],
+  ['JSON in UTF-8', Buffer.from(sample, 'utf16le')],
   ['UTF-8', Buffer.from(sample.replace('leader', 'é'), 'latin1')],
 ])('a bad file is refused with its cause: %s', async (cause, content) => {
   await expect(read(content)).rejects.toThrow(cause);
