@@ -1,5 +1,6 @@
 /* Tests a page that has `Step` and `Run` tags, as `test:lab` does for a team. */
 import { openSession } from '../../labs/host/open-session.ts';
+import type { StepResult } from '../../labs/host/protocol/protocol.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { onTeamPage } from '../../labs/host/steps/team-page.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
@@ -21,24 +22,42 @@ const DIAGRAM_STEPS: Readonly<Record<string, readonly string[]>> = { leases: ['h
 export async function findPageFaults(page: Chapter, pauseS: number): Promise<string[]> {
   const lesson = findLesson(page.lab)!;
   const session = await openSession({ lesson: onTeamPage(lesson, page.markedSteps) });
+  // Undoing a failure opens its task again, which would hide the task that the page left out.
+  const furthest = new Map<string, StepResult>();
   const faults = page.actions.flatMap((action) => {
     const found = followText(session, [action], pauseS);
     // A step stays passed, as it does for a reader, even if later commands undo its result.
-    session.checkSteps();
+    for (const result of session.checkSteps()) {
+      const best = furthest.get(result.id)?.tasksDone ?? 0;
+      if ((result.tasksDone ?? 0) >= best) furthest.set(result.id, result);
+    }
     return found;
   });
   const steps = session.lesson.words.steps.filter(
     ({ id }) => lesson.tasksDone === undefined || page.markedSteps?.includes(id),
   );
   const task = steps.find(({ isUnguided }) => isUnguided);
-  for (const { id, state, why = '' } of session.checkSteps()) {
+  for (const result of session.checkSteps()) {
+    const { id, state } = result;
     const isNeeded = steps.some((step) => step.id === id && step !== task);
     if (isNeeded && state !== 'passed' && !DIAGRAM_STEPS[page.lab]?.includes(id)) {
-      faults.push(`Step '${id}' is not done by then. ${why}`.trim());
+      faults.push(describeOpenStep(session, furthest.get(id) ?? result));
     }
   }
   if (faults.length === 0 && task) faults.push(...findTaskFaults(session, task));
   return faults.map((fault) => `${page.file}: ${fault}`);
+}
+
+function describeOpenStep(
+  { lesson }: Session,
+  { id, tasksDone = 0, why = '' }: StepResult,
+): string {
+  const missing = lesson.words.steps.find((step) => step.id === id)?.tasks?.[tasksDone];
+  const sentences = [`Step '${id}' is not done by then.`];
+  if (missing) sentences.push(`Its task ${tasksDone + 1} is missing: ${missing.text}`);
+  if (missing?.command) sentences.push(`The course runs \`${missing.command}\`.`);
+  if (why !== missing?.text) sentences.push(why);
+  return sentences.join(' ').trim();
 }
 
 function findTaskFaults(session: Session, { id, solution }: StepText): string[] {

@@ -1,4 +1,5 @@
-// Pages that teams wrote for the course's labs, on earlier releases, still pass `test:lab`.
+// Pages that teams wrote for the course's labs, on earlier releases, pass `test:lab` after
+// the changelog's upgrade steps.
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { openSession } from '../../labs/host/open-session.ts';
@@ -7,6 +8,7 @@ import { followText } from '../lessons/chapter-reader.ts';
 import { readChapter, readChapters, readParts, type Chapter } from '../lessons/chapter-text.ts';
 import { findPageFaults } from '../lessons/follow-page.ts';
 import { isSelected } from '../lessons/selected-lessons.ts';
+import { upgradePage } from './upgrade.ts';
 
 const KEPT = 'tests/team/kept';
 /** 0.3.0's checklists have the same commands as 0.2.0's pages, so it has none of its own. */
@@ -21,24 +23,53 @@ const CORRECTIONS: Readonly<Record<string, readonly [string, string]>> = {
   ],
 };
 
+/** By page and lab: the steps that have a task which the page doesn't do. */
+const INCOMPLETE: Readonly<Record<string, readonly string[]>> = {
+  'aca8c186/pages/apiserver.mdx apiserver': ['wrong-proof', 'shut'],
+  'aca8c186/pages/balancer.mdx balancer': ['dark'],
+  'aca8c186/pages/build-stacked.mdx build-stacked': ['third', 'worker'],
+  'aca8c186/pages/etcd.mdx etcd': ['encrypt'],
+  'aca8c186/pages/external.mdx external': ['one-member'],
+  'aca8c186/pages/kubelet.mdx kubelet': ['pods', 'mirror'],
+  'aca8c186/pages/lifecycle.mdx lifecycle': ['terminate'],
+  'aca8c186/pages/names.mdx names': ['plugin'],
+  'aca8c186/pages/tunnel.mdx tunnel': ['fetch', 'closed'],
+  'aca8c186/pages/wish.mdx wish': ['visitor'],
+  'aca8c186/pages/write-operator.mdx write-operator': ['status'],
+  'c46381be/pages/build-stacked.mdx build-stacked': ['third'],
+  'c46381be/pages/write-operator.mdx write-operator': ['status'],
+};
+
 const read = (file: string): string => readFileSync(`${KEPT}/${file}`, 'utf8');
+
+function readCorrected(file: string): string {
+  const [wrong, right] = CORRECTIONS[file] ?? ['', ''];
+  return read(file).replace(wrong, right);
+}
 
 const pages = RELEASES.flatMap((release) =>
   readdirSync(`${KEPT}/${release}/pages`).flatMap((name) => {
     const file = `${release}/pages/${name}`;
-    const [wrong, right] = CORRECTIONS[file] ?? ['', ''];
-    return readParts(file, read(file).replace(wrong, right));
+    return readParts(file, readCorrected(file));
   }),
 ).filter(({ lab }) => isSelected(lab));
 
-/** The lessons' own tests already run these commands, and with today's stricter checks. */
+/** The lessons' own tests already run these commands. */
 const todays = new Set(readChapters().map(({ actions, lab }) => JSON.stringify([lab, actions])));
 const differs = ({ actions, lab }: Chapter): boolean => !todays.has(JSON.stringify([lab, actions]));
 
 for (const page of pages.filter(differs)) {
   test(`${page.file} passes on the lab ${page.lab}`, async () => {
     expect(page.markedSteps).not.toEqual([]);
-    expect(await findPageFaults(page, 0)).toEqual([]);
+    const named = INCOMPLETE[`${page.file} ${page.lab}`] ?? [];
+    expect(await findPageFaults(page, 0)).toEqual(
+      named.map((id) => expect.stringContaining(`Step '${id}' is not done by then. Its task `)),
+    );
+    if (named.length === 0) return;
+
+    const parts = readParts(page.file, upgradePage(readCorrected(page.file), named));
+    const upgraded = parts.find(({ lab }) => lab === page.lab)!;
+    expect(await findPageFaults(upgraded, 0)).toEqual([]);
   });
 }
 
@@ -66,5 +97,22 @@ describe('a page on a course lab', () => {
     expect(await follow('<Run command="echo up" prints="down" />')).toEqual([
       expect.stringContaining("team/pages/ours.mdx: `echo up` does not print 'down'"),
     ]);
+  });
+
+  test('is told which task it leaves out, and passes once it has that task', async () => {
+    const page = (body: string): string =>
+      `<Step id="one-down" />
+<Run command="ssh etcd-2 systemctl stop etcd" />
+${body}
+` + '<Run command="ssh etcd-2 systemctl start etcd" />';
+    const [, missing] = findLesson('quorum')!.words.steps.find(
+      ({ id }) => id === 'one-down',
+    )!.tasks!;
+    expect(await follow(page(''))).toEqual([
+      expect.stringContaining(
+        `Step 'one-down' is not done by then. Its task 2 is missing: ${missing!.text} The course runs \`${missing!.command}\`.`,
+      ),
+    ]);
+    expect(await follow(page(`<Run command="${missing!.command}" />`))).toEqual([]);
   });
 });

@@ -52,3 +52,10 @@ export function upgradeLabs(folder: string): string {
   }
   return folder;
 }
+
+/** Deletes the `<Step>` tags of the steps that `test:lab` has named, which makes them optional. */
+export function upgradePage(text: string, named: readonly string[]): string {
+  return text.replaceAll(/<Step\s+id="([^"]+)"[^>]*\/>/g, (tag, id: string) =>
+    named.includes(id) ? '' : tag,
+  );
+}

@@ -49,10 +49,10 @@ test('each step says what is missing after an early look or a skipped task', asy
   expect(run('machine', 'kubectl label node worker-1 a=b')).toBe('passed');
 });
 
-test('a lab from before the checklists passes its steps as it did then', async () => {
+test('a lab on an earlier generation has the same checks', async () => {
   const { run } = await openLab({ ...lesson, topology: { ...lesson.topology, generation: 4 } });
   const lookEarly = `${GET_NODES} --server https://cp-1:6443`;
-  expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`, lookEarly)).toBe('passed');
+  expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`, lookEarly)).not.toBe('passed');
 });
 
 test('powering a node off and on doesn’t count as moving a manifest back', async () => {

@@ -27,6 +27,7 @@ export class RunTicks {
   save(): void {
     const { firstStep, steps, words } = this.#lab;
     const results = steps.peek();
+    this.#store.passedSteps.confirm(words.steps, results);
     // A step's link solves the earlier steps, which isn't the reader's progress.
     const first = results.findIndex(({ id }) => id === firstStep);
     const passed = results

@@ -53,6 +53,8 @@ export async function saveSession(
   questions: readonly string[] = [],
 ): Promise<Sample> {
   const { id } = session.lesson.words;
+  // A page checks the steps all the time, so a real link lists every one that has passed.
+  session.checkSteps();
   const { record: inputs, ...rest } = session.recording(0);
   const head = { ...rest, format: RECORD_FORMAT, build, stamp: '', count: inputs.length } as const;
   const link = await writeLink(page, id, { head, inputs });

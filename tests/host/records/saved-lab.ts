@@ -79,11 +79,11 @@ export function withMigration(saved: SavedLab, output: MigrationOutput): SavedLa
 }
 
 /**
- * The session isn't told which steps were passed, so it has to pass them again. They're checked
- * before each input, since a step's state may be gone by the end.
+ * The stored steps count as passed. The others are checked before each input, as in a rewind, since
+ * a step's state may be gone by the end.
  */
-export async function replaySavedLab({ lab, replay, seed }: SavedLab) {
-  const session = await openSession({ lesson: lab, seed });
+export async function replaySavedLab({ lab, passed, replay, seed }: SavedLab) {
+  const session = await openSession({ lesson: lab, seed, passed });
   session.beforeInput = () => void session.checkSteps();
   const report = await playRecord(session, replay);
   session.beforeInput = undefined;

@@ -38,9 +38,9 @@ export function readMark(text: string): string | undefined {
 
 /** Returns the page's URL with the record encoded in its fragment. */
 export async function writeLink(page: string, lesson: string, record: LabRecord): Promise<string> {
-  const { build, endUs, passed, seed } = record.head;
+  const { build, endUs, passed, passedAt, seed } = record.head;
   const format = isLarge(record.inputs) ? LARGE_FORMAT : RECORD_FORMAT;
-  const head = { format, build, endUs, passed, ...(seed !== undefined && { seed }) };
+  const head = { format, build, endUs, passed, passedAt, seed };
   const json = JSON.stringify({ lesson, head, inputs: record.inputs });
   // A record needs the very file that it was made with, and a published one may be edited later.
   const file = globalThis.document?.documentElement.dataset['labFile'];

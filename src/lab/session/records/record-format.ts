@@ -55,7 +55,7 @@ export interface RecordHead {
   readonly endUs: number;
   /** The ids of the passed steps. */
   readonly passed: readonly string[];
-  /** How many inputs there were when each passed. Links and releases up to 0.2.0 don't say. */
+  /** How many inputs there were when each passed. See step-passes.ts for those that it lacks. */
   readonly passedAt?: readonly (readonly [step: string, count: number])[];
   /** Set until a rewind's replay has checked which further steps had passed by its end. */
   readonly isRewound?: true;

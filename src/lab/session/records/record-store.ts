@@ -157,7 +157,7 @@ export class RecordStore {
   adopt({ head, inputs }: LabRecord): void {
     const { build, endUs, isRewound, passed, seed } = head;
     this.#head = { build, endUs, passed, ...(seed && { seed }), ...(isRewound && { isRewound }) };
-    this.passedSteps = new StepPasses({ head, inputs });
+    this.passedSteps = new StepPasses({ head, inputs }, this.#build);
     this.inputs.value = inputs;
   }
 
@@ -283,6 +283,7 @@ export class RecordStore {
     const isNew = record.some(
       ({ input }, at) => input.type !== 'resize' && since + at >= known.length,
     );
+    if (isNew) this.passedSteps.giveUndated();
     this.#isUsed ||= isNew;
     this.#hasUnstored ||= isNew;
     this.inputs.value = [...known.slice(0, since), ...record];
@@ -304,7 +305,7 @@ export class RecordStore {
 
   #take({ head, inputs }: LabRecord): void {
     this.#head = head;
-    this.passedSteps = new StepPasses({ head, inputs });
+    this.passedSteps = new StepPasses({ head, inputs }, this.#build);
     this.inputs.value = inputs;
     this.#stored = this.#unchanged = inputs.length;
     this.#stamp = head.stamp;
