@@ -54,11 +54,10 @@ function run(name: TestSet['name'], more: Partial<TestSet> = {}): Promise<Result
       ...(isNarrowed ? ['--passWithNoTests'] : []),
     ],
     playwrightArgs: [
+      ...filters,
       ...playwrightArgs,
       ...(flags.bail ? ['--max-failures=1'] : []),
       ...(isNarrowed ? ['--pass-with-no-tests'] : []),
-      // Otherwise, Playwright would take them for more projects.
-      ...(filters.length > 0 ? ['--', ...filters] : []),
     ],
   });
 }

@@ -72,7 +72,8 @@ async function runPlaywright(set: TestSet, reports: string): Promise<Result[]> {
   const file = join(reports, 'playwright.json');
   const options = ['--reporter=list,json', ...projects.map((name) => `--project=${name}`)];
   const env = { ...set.env, PLAYWRIGHT_JSON_OUTPUT_FILE: file };
-  const { exitCode } = await runNode([...PLAYWRIGHT, ...options, ...set.playwrightArgs], { env });
+  // After `--project`, a filter would be taken for another project.
+  const { exitCode } = await runNode([...PLAYWRIGHT, ...set.playwrightArgs, ...options], { env });
   return [missing, settle('Playwright', readReport(file, readPlaywright), exitCode)];
 }
 
