@@ -1,6 +1,6 @@
 /*
- * Queries on the typed line, which teams' labs from earlier releases use. They miss aliases, loops
- * and scripts, so new checks use programs.ts.
+ * Queries on the typed line, for teams' labs. They miss aliases, loops and scripts, which those in
+ * programs.ts see.
  */
 import type { CommandRecord, LabView } from '../definition/lesson.ts';
 
