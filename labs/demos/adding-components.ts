@@ -86,7 +86,7 @@ const request: Demo = {
   id: 'pod-on-node',
   goal: 'Ask the API server for a pod',
   cluster,
-  setup: [EMPTY_CLUSTER, 5],
+  setup: [EMPTY_CLUSTER, 'sleep 5'],
   controls: [
     {
       id: 'create',
@@ -164,7 +164,10 @@ const scheduling: Demo = {
       id: 'add',
       label: 'Add a pod',
       deed: 'added a pod',
-      press: (state) => [`kubectl scale deployment shop --replicas=${podsOf(state).length + 1}`, 1],
+      press: (state) => [
+        `kubectl scale deployment shop --replicas=${podsOf(state).length + 1}`,
+        'sleep 1',
+      ],
     },
   ],
   experiment: [

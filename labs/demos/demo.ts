@@ -5,10 +5,10 @@ import type { RaftEvent } from '../observers/inside/inside-shape.ts';
 import type { Scene } from '../observers/scene-shape.ts';
 import type { Write } from '../observers/trial-shape.ts';
 import type { RuleCall, RuleName } from '../rules/index.ts';
-import type { Fault } from '../topology/fault.ts';
+import type { Action, HostCommand } from '../topology/action.ts';
 import type { DemoView } from './view.ts';
 
-export type { MonitorName };
+export type { Action, MonitorName };
 
 export interface Demo {
   /** Permanent, because links and embeds use it. */
@@ -55,14 +55,11 @@ export interface Move {
   readonly label: string;
 }
 
-/** A command for the workstation, a fault, a file to save there, or a wait in seconds. */
-export type Action =
-  string | Fault | { readonly path: string; readonly text: string } | number | WriteAction | Pause;
+/** What a control does. A `sleep` takes no time on the screen, unlike a `Pause`. */
+export type ControlAction = Action | WriteAction | Pause;
 
 /** A command whose result is drawn beside the person who runs it. */
-export interface WriteAction extends Pick<Write, 'field' | 'value' | 'writer'> {
-  readonly command: string;
-}
+export interface WriteAction extends HostCommand, Pick<Write, 'field' | 'value' | 'writer'> {}
 
 /** A wait that the reader watches. The next control skips it, but not the actions after it. */
 export interface Pause {
@@ -92,7 +89,7 @@ export interface Button {
   readonly isEnabled?: (state: DemoState) => boolean;
 }
 
-export type Actions = (state: DemoState) => readonly Action[];
+export type Actions = (state: DemoState) => readonly ControlAction[];
 
 export interface Phase {
   /** What the reader has done. It can't see the cluster, so it's no substitute for a fact. */

@@ -33,7 +33,7 @@ const inTurn = (turn: number, button: Button): Button => ({
 const write: Button = {
   id: 'write',
   label: 'Write a value',
-  press: (state) => [put(findEtcdLeader(state), 'blue'), 1],
+  press: (state) => [put(findEtcdLeader(state), 'blue'), 'sleep 1'],
 };
 
 export const etcdSplitBrain: readonly Demo[] = [
@@ -62,7 +62,7 @@ export const etcdSplitBrain: readonly Demo[] = [
       inTurn(1, {
         id: 'leader',
         label: 'Switch off the leader',
-        press: (state) => [{ kind: 'power-off', machine: findEtcdLeader(state)! }, 4],
+        press: (state) => [{ kind: 'power-off', machine: findEtcdLeader(state)! }, 'sleep 4'],
       }),
     ],
     experiment: [move('leader', 'Switch off the leader')],
@@ -91,20 +91,20 @@ export const etcdSplitBrain: readonly Demo[] = [
             to,
           })),
           put(findEtcdLeader(state), 'red'),
-          1,
+          'sleep 1',
         ],
       }),
       inTurn(2, {
         id: 'green',
         label: 'Write `color=green`',
-        press: (state) => [put(findEtcdLeader(state), 'green'), 1],
+        press: (state) => [put(findEtcdLeader(state), 'green'), 'sleep 1'],
       }),
       inTurn(3, {
         id: 'restore',
         label: 'Reconnect',
         press: () => [
           ...MEMBERS.map((from, at): Action => ({ kind: 'mend', from, to: MEMBERS.at(at - 1)! })),
-          4,
+          'sleep 4',
         ],
       }),
     ],

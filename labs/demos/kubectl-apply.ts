@@ -13,7 +13,7 @@ const hasNoScheduler = component('kube-scheduler', { status: 'stopped' });
 const apply: Button = {
   id: 'apply',
   label: 'Run `kubectl apply -f shop.yaml`',
-  press: () => ['kubectl apply -f shop.yaml', 8],
+  press: () => ['kubectl apply -f shop.yaml', 'sleep 8'],
   isEnabled: ({ used }) => !used.includes('apply'),
 };
 
@@ -40,13 +40,13 @@ export const kubectlApply: readonly Demo[] = [
     id: 'apply-without-scheduler',
     goal: 'Apply it with the scheduler stopped, then start the scheduler',
     cluster,
-    setup: [EMPTY_CLUSTER, shopManifest(1), { kind: 'stop', ...scheduler }, 5],
+    setup: [EMPTY_CLUSTER, shopManifest(1), { kind: 'stop', ...scheduler }, 'sleep 5'],
     controls: [
       apply,
       {
         id: 'scheduler',
         label: 'Start the scheduler',
-        press: () => [{ kind: 'start', ...scheduler }, 30],
+        press: () => [{ kind: 'start', ...scheduler }, 'sleep 30'],
         isEnabled: ({ used }) => used.length === 1,
       },
     ],
@@ -66,12 +66,12 @@ export const kubectlApply: readonly Demo[] = [
     id: 'reconcile',
     goal: 'Delete the pod, and see who reacts',
     cluster,
-    setup: [EMPTY_CLUSTER, shopManifest(1), 'kubectl apply -f shop.yaml', 8],
+    setup: [EMPTY_CLUSTER, shopManifest(1), 'kubectl apply -f shop.yaml', 'sleep 8'],
     controls: [
       {
         id: 'delete',
         label: 'Delete the pod',
-        press: (state) => [`kubectl delete pod ${podsOf(state).at(-1)!.name}`, 5],
+        press: (state) => [`kubectl delete pod ${podsOf(state).at(-1)!.name}`, 'sleep 5'],
       },
     ],
     experiment: [move('delete', 'Delete the pod')],

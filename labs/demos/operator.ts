@@ -28,9 +28,9 @@ export const operator: Demo = {
     ...FILES.map((name) => save(name)),
     save('operator.ts', 'solutions/operator.ts'),
     'kubectl apply -f website-crd.yaml',
-    2,
+    'sleep 2',
     'node operator.ts &',
-    3,
+    'sleep 3',
   ],
   controls: [
     {

@@ -105,7 +105,7 @@ export const requestToPod: readonly Demo[] = [
     goal: 'Send a request, and follow it',
     cluster,
     setup: [...deployShop(2), request],
-    controls: [{ id: 'request', label: 'Send a request', press: () => [request, 1] }],
+    controls: [{ id: 'request', label: 'Send a request', press: () => [request, 'sleep 1'] }],
     experiment: ['Send a request', 'Send another', 'Send a third', 'Send a fourth'].map((label) =>
       move('request', label),
     ),

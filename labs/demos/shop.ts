@@ -45,7 +45,7 @@ export function deployShop(replicas: number, more?: string): Action[] {
     'kubectl apply -f shop.yaml',
     `kubectl create service nodeport shop --tcp=80 --node-port=${SHOP_PORT}`,
     'kubectl rollout status deployment/shop',
-    2,
+    'sleep 2',
   ];
 }
 

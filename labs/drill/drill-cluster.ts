@@ -11,6 +11,7 @@ import type { Profile } from '../topology/profiles/profiles.ts';
 import { withFiles } from '../topology/spec.ts';
 import { waitForBoot } from '../host/boot.ts';
 import { labCommand } from '../host/markdown/lab-command.ts';
+import { finishCluster, playHidden, playSetup } from '../host/player/hidden.ts';
 
 const SETUP_TIMEOUT_US = 600 * SECOND;
 /** A drain that evicts slow starters one at a time can take this long without being stuck. */
@@ -54,14 +55,12 @@ export class DrillCluster {
     cluster.boot();
     yield* waitForBoot(cluster, () => undefined);
     cluster.addToolbox(toolbox);
-    yield* cluster.finish();
+    yield* finishCluster(cluster);
     const workstation = cluster.machine('workstation');
     workstation.addPrograms(new Map([['/usr/local/bin/lab', labCommand(cluster)]]));
     let printed = '';
     for (const line of setupFor(workloads)) {
-      const { output, process } = cluster.startHidden(workstation, line);
-      yield* cluster.awaitExit(process!, SETUP_TIMEOUT_US);
-      printed = output.text;
+      ({ output: printed } = yield* playHidden(cluster, line, { timeoutUs: SETUP_TIMEOUT_US }));
     }
     return new DrillCluster(cluster, design, printed);
   }
@@ -86,7 +85,7 @@ export class DrillCluster {
   *run(line: string): HostTask {
     this.#logWait();
     this.#log.push(line);
-    yield* this.cluster.runSetupLine(line);
+    yield* playSetup(this.cluster, [line]);
     this.#loggedUs = this.nowUs;
   }
 

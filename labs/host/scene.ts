@@ -9,11 +9,11 @@ import type { StateReader } from '../observers/state/index.ts';
 import { EXAMPLE_LAB, playExamples } from './inside-examples.ts';
 import { openSession } from './open-session.ts';
 import { parts } from './parts.ts';
+import { playTask } from './player/play-task.ts';
 import { findKeyTask } from './protocol/key-task.ts';
 import { createPatch } from './protocol/scene-patch.ts';
 import type { StepScene } from './protocol/step-scene.ts';
 import type { Session } from './session.ts';
-import { scriptTask } from './steps/play-script.ts';
 import { playUpTo } from './steps/play-step.ts';
 import { MomentRecorder } from './steps/task-moments.ts';
 
@@ -83,7 +83,7 @@ async function recordWatch(lesson: Lesson, { id, tasks = [] }: StepText) {
   const { session } = await openObserved(lesson);
   playUpTo(session, id, () => undefined);
   for (const line of lines) {
-    runPreloaded(scriptTask(session, [line], () => undefined));
+    runPreloaded(playTask(session, [line]));
     session.advance(session.nowUs + SECOND, Number.MAX_SAFE_INTEGER);
     const output = session.takeOutput(lesson.words.firstTerminal).split(ENTERED).at(-1)!;
     const [own, late = ''] = output.split(PROMPT);

@@ -30,6 +30,7 @@ import { waitForBoot } from './boot.ts';
 import { dispatchInput, type InputTargets } from './dispatch-input.ts';
 import type { IncidentRun } from './incident/incident-run.ts';
 import type { MarkdownRun } from './markdown/markdown-run.ts';
+import type { Player } from './player/index.ts';
 import type { Controls } from './server/controls.ts';
 import type {
   ApiEndpoint,
@@ -42,10 +43,11 @@ import type {
 import type { SshState } from './protocol/ssh.ts';
 import { Recorder, startingCluster, type Progress, type ReferenceFinder } from './records/index.ts';
 import type { Migration } from './records/releases/index.ts';
+import type { Expectations } from './steps/expectations.ts';
 import { viewLab } from './steps/lab-view.ts';
+import { loadExpectations } from './steps/load-expectations.ts';
 import { withOwnVersions } from './steps/own-versions.ts';
 import { ReaderHistory } from './steps/reader-history.ts';
-import type { Pause } from './steps/solver.ts';
 import { addTaskTimes, runCheck, StepList } from './steps/step-list.ts';
 import { TrafficBuffer } from './reporter/traffic-buffer.ts';
 import type { RepairContext } from './repair/repair-context.ts';
@@ -97,6 +99,7 @@ export class Session {
   readonly #steps: StepList;
   /** Set by `complete`. */
   #controls: Controls | undefined;
+  #expectations: Expectations | undefined;
   readonly #traffic = new TrafficBuffer();
 
   constructor({ lesson, profile, seed, migration, passed = [] }: SessionOptions) {
@@ -159,15 +162,17 @@ export class Session {
     this.tools = [toolbox, controls];
     this.#controls = new controls(this);
     this.cluster.addToolbox(toolbox);
-    yield* this.cluster.finish(between);
-    const { startIncident, startMarkdown, words } = this.lesson;
+    const { expectations = [], startIncident, startMarkdown, words } = this.lesson;
+    if (expectations.length > 0) this.#expectations = yield* loadExpectations(this.cluster);
+    yield* this.#controls.finishCluster(between);
     const { kernel, topology } = this.cluster;
     placeholdersOf(kernel).coversBuiltIn = runsRealInstalls(topology) && !startMarkdown;
     if (words.steps[0] && !startMarkdown) {
       this.#history.follow(new ProgramLog(this.cluster), (scene, program) => {
-        this.lesson.observe?.(viewLab(this.cluster, this.#history, scene), program);
+        this.lesson.observe?.(this.#viewOf(scene), program);
       });
     }
+    this.#expectations?.start(expectations, () => this.lesson.observe?.(this.#view));
     if (startIncident) this.incident = yield* startIncident(this.cluster, between);
     if (startMarkdown) this.markdown = yield* startMarkdown(this, between);
   }
@@ -254,11 +259,11 @@ export class Session {
 
   /** From now on, the solver lets time pass instead of typing `sleep`. Load it first. */
   skipSleeps(): void {
-    if (this.#controls?.solver) this.#controls.solver.skipsSleeps = true;
+    if (this.#controls?.solver) this.#controls.solver.hidesWaits = true;
   }
 
-  get solverPause(): Pause | undefined {
-    return this.#controls?.solver?.pause;
+  get player(): Player {
+    return this.#requiredControls.player;
   }
 
   get isSolving(): boolean {
@@ -350,9 +355,15 @@ export class Session {
   }
 
   get #view(): LabView {
+    return this.#viewOf(this.takeScene());
+  }
+
+  #viewOf(scene: Scene): LabView {
+    const meets: LabView['meets'] = (expectation, sinceUs) =>
+      this.#expectations?.meets(expectation, sinceUs) === true;
     const shellCheck: LabView['shellCheck'] = (step) =>
       this.markdown ? this.markdown.checks.findProblem(step) : 'The lab is still starting.';
-    return { ...viewLab(this.cluster, this.#history), shellCheck };
+    return { ...viewLab(this.cluster, this.#history, scene), meets, shellCheck };
   }
 
   get #targets(): InputTargets {
@@ -374,6 +385,7 @@ export class Session {
     this.#terminals.handleCommandEnd(machine);
     this.#recorder.addResult({ machine, line, code });
     this.#history.addCommand({ atUs, machine, line, code, scene: this.takeScene() });
-    this.#controls?.solver?.onCommandEnd();
+    this.#controls?.solver?.handleCommandEnd();
+    this.#controls?.player.handleCommandEnd();
   }
 }

@@ -10,3 +10,4 @@ export type { Cause, Incident } from './incident.ts';
 export { holds } from './lines/objects.ts';
 export { reboot, restartAddon, restartService, restartStaticPod } from './lines/restarts.ts';
 export { editManifest } from './lines/static-pods.ts';
+export { between, exactly, hasQuorum, none, requests, some } from '../observers/account/facts.ts';

@@ -1,9 +1,13 @@
 /*
- * The shape of an incident. It's data: text for the reader, and shell lines for the lab to run.
+ * The shape of an incident. It's data: text for the reader, and actions for the lab to play.
  * In text, `code` goes in backticks. docs/incidents.md explains how the parts are used.
  */
+import type { Expectation } from '../lessons/kit/definition/expectation.ts';
+import type { Action } from '../topology/action.ts';
 import type { Fault } from '../topology/fault.ts';
 import type { TopologySpec } from '../topology/spec.ts';
+
+export type { Action, Expectation };
 
 export const difficulties = ['easy', 'medium', 'hard'] as const;
 
@@ -19,9 +23,6 @@ export const components = [
   'CoreDNS',
   'workloads',
 ] as const;
-
-/** A shell line for the workstation, or a fault that no command can cause. */
-export type Action = string | Fault;
 
 /** How many requests of one kind fail. */
 export type Impact = 'none' | 'some' | 'all';
@@ -54,16 +55,6 @@ export interface Evidence {
   readonly shows: string;
   /** What the reader should conclude. */
   readonly note: string;
-}
-
-/** Behaviour that a fixed cluster has. The check retries `run` until it exits with 0. */
-export interface Expectation {
-  readonly run: string;
-  /**
-   * Shown if `run` never succeeds, so it must be true however `run` fails. Describe the symptom,
-   * not the cause.
-   */
-  readonly otherwise: string;
 }
 
 /** A harmful way to make the symptom go away. The check refuses the fix if `when` exits with 0. */
@@ -120,8 +111,8 @@ export interface Cause {
   readonly view?: 'architecture' | 'workloads' | 'network';
   /** A host, a component, both (`cp-1/etcd`), or an object such as `Deployment/shop`. */
   readonly highlight: readonly string[];
-  /** The reference fix, shown by *Show the solution*. */
-  readonly fix: readonly string[];
+  /** The reference fix. *Show the solution* gives it as commands, so it can't have a fault. */
+  readonly fix: readonly Exclude<Action, Fault>[];
   readonly restart?: Restart;
   /** Checked in addition to the incident's expectations. */
   readonly expectations?: readonly Expectation[];
@@ -140,7 +131,7 @@ export interface Addition {
   /** Applies to codes that were made when the incident had at least this many causes. */
   readonly fromCauseCount: number;
   /** Runs after the incident's `setup`. */
-  readonly setup?: readonly string[];
+  readonly setup?: readonly Action[];
   /** Runs after each cause's `inject`. */
   readonly inject?: readonly Change[];
   readonly expectations?: readonly Expectation[];
@@ -180,8 +171,8 @@ export interface Incident {
    * An attempt then gets those of its own generation.
    */
   readonly writtenFor?: string;
-  /** Shell lines that finish setting up the healthy cluster, after the shop is deployed. */
-  readonly setup?: readonly string[];
+  /** Actions that finish setting up the healthy cluster, after the shop is deployed. */
+  readonly setup?: readonly Action[];
   /** The kubeconfig on the workstation for the monitor's API requests. Default: the admin's */
   readonly apiKubeconfig?: string;
   /**
@@ -189,7 +180,7 @@ export interface Incident {
    * back-offs. Use it if one controller's retry can only succeed after another's.
    */
   readonly retry?: string;
-  /** Checked in addition to the expectations in standard-checks.ts. */
+  /** What a fixed cluster does, besides those in standard-checks.ts. Describe the symptom only. */
   readonly expectations?: readonly Expectation[];
   readonly shortcuts?: readonly Shortcut[];
   /**

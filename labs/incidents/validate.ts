@@ -1,4 +1,7 @@
 /* Validates an incident's file at run time, because Node strips types without checking them. */
+import { checkExpectation, isExpectation } from '../lessons/kit/definition/expectation.ts';
+import { isFault, type Action } from '../topology/action.ts';
+import { checkActions } from '../topology/check-action.ts';
 import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../topology/generations.ts';
 import { machinesOf } from '../topology/spec.ts';
 import {
@@ -6,8 +9,10 @@ import {
   difficulties,
   type Addition,
   type Cause,
+  type Change,
   type Incident,
   type Link,
+  type Restart,
 } from './incident.ts';
 import { topologyOf } from './shop.ts';
 
@@ -89,7 +94,7 @@ export function findProblem(incident: Incident): string | undefined {
       'shortcuts',
       'additions',
     ]),
-    [listOf(incident.setup).every(isText), 'each entry of `setup` must be a shell line'],
+    actionsRule('setup', incident.setup, hosts),
     [incident.retry === undefined || isText(incident.retry), '`retry` must be a shell line'],
     oneOf('difficulty', incident.difficulty, difficulties),
     listRule('components', incident.components),
@@ -105,10 +110,12 @@ export function findProblem(incident: Incident): string | undefined {
     ],
     [unknownVersion === undefined, unknownVersion ?? ''],
     linkRule('chapter', incident.chapter),
-    ...checkRules(incident),
+    ...checkRules(incident, hosts),
     listRule('causes', causes),
     [listOf(causes).length <= CAUSES_MAX, `\`causes\` can have at most ${CAUSES_MAX} entries`],
-    ...listOf(incident.additions).flatMap((one) => additionRules(one, listOf(causes).length)),
+    ...listOf(incident.additions).flatMap((one) =>
+      additionRules(one, listOf(causes).length, hosts),
+    ),
   ]);
   if (problem !== undefined) return problem;
   for (const [at, cause] of causes.entries()) {
@@ -129,7 +136,7 @@ function assumesRules(slugs: readonly string[]): Rule[] {
   ]);
 }
 
-function additionRules(addition: Addition, causeCount: number): Rule[] {
+function additionRules(addition: Addition, causeCount: number, hosts: readonly string[]): Rule[] {
   const { expectations = [], fromCauseCount, inject, setup } = addition;
   const rules: Rule[] = [
     ...knownFields(addition, ADDITION_FIELDS),
@@ -138,15 +145,16 @@ function additionRules(addition: Addition, causeCount: number): Rule[] {
       '`fromCauseCount` must be a whole number from 2 to the number of causes',
     ],
     ...optionalLists(addition, ['setup', 'inject', 'expectations']),
-    [listOf(setup).every(isText), 'each entry of `setup` must be a shell line'],
-    [listOf(inject).every((change) => change.run), 'each entry of `inject` needs a `run`'],
-    ...checkRules({ expectations }),
+    actionsRule('setup', setup, hosts),
+    ...injectRules(inject, hosts),
+    ...checkRules({ expectations }, hosts),
   ];
   return rules.map(([isMet, problem]) => [isMet, `in \`additions\`, ${problem}`]);
 }
 
 function causeRules(cause: Cause, hosts: readonly string[]): Rule[] {
   const { evidence, hints, impact, inject, wrongFixes } = cause;
+  const anyHost = cause.hosts ? [...hosts, '{host}'] : hosts;
   return [
     ...knownFields(cause, CAUSE_FIELDS),
     ...textRules(cause, ['id', 'title', 'explanation', 'prevention']),
@@ -154,7 +162,16 @@ function causeRules(cause: Cause, hosts: readonly string[]): Rule[] {
     ...(['inject', 'evidence', 'highlight', 'fix'] as const).map((key) =>
       listRule(key, cause[key]),
     ),
-    [listOf(inject).every((change) => change.run), 'each entry of `inject` needs a `run`'],
+    [
+      listOf(cause.hosts).length > 0 || !JSON.stringify(cause).includes('{host}'),
+      '`{host}` is used, but there are no `hosts`',
+    ],
+    ...injectRules(inject, anyHost),
+    actionsRule('fix', cause.fix, anyHost),
+    [
+      !listOf<Action>(cause.fix).some((action) => action && isFault(action)),
+      '`fix` is shown as commands, so it can’t have a fault',
+    ],
     [listOf(inject).some(({ note }) => note), '`inject` needs a `note` for the timeline'],
     ...listOf(evidence).flatMap((one) => textRules(one, ['run', 'shows', 'note'], 'evidence.')),
     [listOf(hints).length === 3 && hints.every(isText), '`hints` must be a list of three'],
@@ -165,24 +182,55 @@ function causeRules(cause: Cause, hosts: readonly string[]): Rule[] {
     ...optionalLists(cause, ['intermittent']),
     ...listOf(cause.intermittent).map((kind) => oneOf('intermittent', kind, ['customers', 'api'])),
     ...listOf(cause.hosts).map((host) => oneOf('hosts', host, hosts)),
-    [
-      listOf(cause.hosts).length > 0 || !JSON.stringify(cause).includes('{host}'),
-      '`{host}` is used, but there are no `hosts`',
-    ],
     ...(cause.chapter ? [linkRule('chapter', cause.chapter)] : []),
     ...(cause.restart ? textRules(cause.restart, ['title'], 'restart.') : []),
     ...(cause.restart ? [listRule('restart.run', cause.restart.run)] : []),
-    ...checkRules(cause),
+    ...restartRules(listOf(cause.restart?.run), anyHost),
+    ...checkRules(cause, anyHost),
     [Array.isArray(wrongFixes), '`wrongFixes` must be a list'],
     ...listOf(wrongFixes).map(({ verdict }) => oneOf('wrongFixes.verdict', verdict, VERDICTS)),
     ...listOf(wrongFixes).map(({ run }) => listRule('wrongFixes.run', run)),
     [listOf(cause.otherFixes).every(Array.isArray), 'each entry of `otherFixes` must be a list'],
+    ...listOf(wrongFixes).map(({ run }) => actionsRule('wrongFixes.run', run, anyHost)),
+    ...listOf(cause.otherFixes).map((fix) => actionsRule('otherFixes', fix, anyHost)),
   ];
 }
 
-function checkRules({ expectations, shortcuts, source }: Partial<Cause | Incident>): Rule[] {
+function injectRules(inject: readonly Change[] | undefined, hosts: readonly string[]): Rule[] {
+  const actions = listOf(inject).map(({ run }) => run);
   return [
-    ...listOf(expectations).flatMap((one) => textRules(one, ['run', 'otherwise'], 'expectations.')),
+    [actions.every(Boolean), 'each entry of `inject` needs a `run`'],
+    actionsRule('inject', actions, hosts),
+  ];
+}
+
+function restartRules(steps: Restart['run'], hosts: readonly string[]): Rule[] {
+  return steps.map((step) =>
+    mistakeRule(
+      'restart.run',
+      isExpectation(step) ? checkExpectation(step, hosts) : checkActions([step], hosts),
+    ),
+  );
+}
+
+function actionsRule(
+  key: string,
+  actions: readonly Action[] | undefined,
+  hosts: readonly string[],
+): Rule {
+  return mistakeRule(key, checkActions(listOf(actions), hosts));
+}
+
+function mistakeRule(key: string, mistake: string | undefined): Rule {
+  return [mistake === undefined, `in \`${key}\`, ${mistake}`];
+}
+
+function checkRules(
+  { expectations, shortcuts, source }: Partial<Cause | Incident>,
+  hosts: readonly string[],
+): Rule[] {
+  return [
+    ...listOf(expectations).map((one) => mistakeRule('expectations', checkExpectation(one, hosts))),
     ...listOf(shortcuts).flatMap((one) => textRules(one, ['when', 'reason'], 'shortcuts.')),
     ...(source ? [linkRule('source', source)] : []),
   ];

@@ -49,9 +49,6 @@ const CONSOLE_SIZE = { columns: 80, rows: 24 };
 /** The timeout for each of the installer's commands. */
 const INSTALL_COMMAND_TIMEOUT_US = 10 * SECOND;
 
-/** The timeout for a lesson's setup commands. It's long because they may wait for pods. */
-const SETUP_COMMAND_TIMEOUT_US = 120 * SECOND;
-
 const CAPTURED_LENGTH_MAX = 20_000;
 
 interface HiddenCommand {
@@ -143,45 +140,21 @@ export class Cluster {
     for (const [command, completion] of completions) this.#completions.set(command, completion);
   }
 
-  /**
-   * Runs the installer's final commands in order and lets the cluster settle, then does the same
-   * for the lesson's setup commands.
-   *
-   * @throws if a setup command fails. That's deterministic, so it fails for every reader or none.
-   */
-  *finish(between?: () => void): HostTask {
+  /** Runs the installer's final commands in order, and lets the cluster settle. */
+  *install(between?: () => void): HostTask {
     if (this.topology.isForManifests && !loadedModules.has('availability')) yield 'availability';
-    if (!this.topology.isEmpty) yield* this.#install(between);
-    const { past = [] } = this.topology;
-    for (const line of past) yield* this.runSetupLine(line, SETUP_COMMAND_TIMEOUT_US, between);
-    if (past.length > 0) yield* this.#settle(between);
-  }
-
-  *#install(between?: () => void): HostTask {
+    if (this.topology.isEmpty) return;
     this.kernel.isInstalling = true;
     for (const { machine: name, line } of this.#profile.lastLines?.(this.topology) ?? []) {
       const process = this.runLine(this.machine(name), line);
       if (process) yield* this.awaitExit(process, INSTALL_COMMAND_TIMEOUT_US, between);
     }
-    yield* this.#settle(between);
+    yield* this.settle(between);
     this.kernel.isInstalling = false;
   }
 
-  *#settle(between?: () => void): HostTask {
+  *settle(between?: () => void): HostTask {
     yield* this.kernel.runTask(this.kernel.nowUs + (this.#profile.settleUs ?? 0), between);
-  }
-
-  /** Runs a hidden command on the workstation and waits for it. Throws if it fails. */
-  *runSetupLine(
-    line: string,
-    timeoutUs = SETUP_COMMAND_TIMEOUT_US,
-    between?: () => void,
-  ): HostTask {
-    const { process, output } = this.startHidden(this.machine(this.#workstation.name), line);
-    if (process) yield* this.awaitExit(process, timeoutUs, between);
-    if (process?.exit?.code === 0) return;
-    const what = process?.exit ? `exited with code ${process.exit.code}` : 'timed out';
-    throw new Error(`The setup command \`${line}\` ${what}. Output: ${output.text.trim()}`);
   }
 
   /** Starts a command in a login shell, as if it had been typed, but without a terminal. */
@@ -197,7 +170,7 @@ export class Cluster {
    * can't change it. It gets the workstation's programs and the files now in its home folder.
    */
   addOutsideHost(name: string, address: string): Machine {
-    const { files, programs, name: original } = this.machine(this.#workstation.name);
+    const { files, programs, name: original } = this.machine(this.workstation.name);
     const home = (files.list('/root') ?? []).flatMap((file) => {
       const text = files.read(`/root/${file}`);
       return text === undefined ? [] : [[`/root/${file}`, text]];
@@ -212,7 +185,7 @@ export class Cluster {
     return host;
   }
 
-  get #workstation(): MachineSpec {
+  get workstation(): MachineSpec {
     return machinesOf(this.topology, 'workstation')[0]!;
   }
 

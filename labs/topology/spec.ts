@@ -1,3 +1,4 @@
+import type { Action } from './action.ts';
 import type { ControlPlaneComponent } from '../shell/kubeadm/config/types.ts';
 
 export { withStorage } from './with-storage.ts';
@@ -52,8 +53,8 @@ export interface TopologySpec {
   readonly controlPlaneFiles?: Readonly<Record<string, string>>;
   /** Extra files for the workstation, by path. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Setup commands that run on the workstation before the lab opens. */
-  readonly past?: readonly string[];
+  /** What is done before the lab opens: see `withSetup`. */
+  readonly past?: readonly Action[];
 }
 
 /** The virtual IP that two load balancers share. It leads to the current VRRP master. */
@@ -202,11 +203,11 @@ export function withFiles(
 }
 
 /**
- * Adds setup commands that run on the workstation before the lab opens. A failing command aborts
+ * Adds actions that are played, hidden, before the lab opens. A failing command aborts
  * the lab, so append `|| true` to any that is allowed to fail.
  */
-export function withSetup(topology: TopologySpec, ...lines: readonly string[]): TopologySpec {
-  return { ...topology, past: [...(topology.past ?? []), ...lines] };
+export function withSetup(topology: TopologySpec, ...actions: readonly Action[]): TopologySpec {
+  return { ...topology, past: [...(topology.past ?? []), ...actions] };
 }
 
 /** True if etcd runs on the control plane nodes rather than on separate hosts. */

@@ -1,4 +1,5 @@
 /* Runs one step of a chapter in its lab, a task at a time. */
+import { parseWait } from '../../labs/topology/action.ts';
 import { findKeyTask } from '../../labs/host/protocol/key-task.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 import { fillInCommand } from '../chapter/stepper/task-subjects.ts';
@@ -12,7 +13,6 @@ import {
   isReadOnly,
   linesOf,
   nameAction,
-  parseWait,
   reportAction,
   type Screen,
 } from './screens.ts';

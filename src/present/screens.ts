@@ -1,5 +1,6 @@
 /* The order of a step's screens, and what the forward button says on each. It needs no DOM. */
 import { findAnsweringTask, findKeyTask } from '../../labs/host/protocol/key-task.ts';
+import { asLine, parseWait } from '../../labs/topology/action.ts';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
 import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import type { ChecklistTask } from '../../labs/lessons/kit/definition/steps.ts';
@@ -94,7 +95,7 @@ function findAskedTask(tasks: readonly TaskOutline[]): number {
   const marked = experiment.findIndex(({ followsPrediction }) => followsPrediction);
   if (marked !== -1) return marked;
   const does = (act: RegExp, task: TaskOutline): boolean =>
-    solutionOf({ hint: '', ...task }).some((line) =>
+    linesOf({ hint: '', ...task }).some((line) =>
       act.test(typeof line === 'string' ? line : line.kind),
     );
   const first = experiment.findIndex((task) => does(BREAKS, task) || !does(RESTORES, task));
@@ -128,15 +129,9 @@ export const DELETE_POD = 'kubectl delete pod POD';
  */
 export function linesOf(task: ChecklistTask): readonly (string | Fault)[] {
   const isForOne = task.command === DELETE_POD && task.text.startsWith('Delete');
-  return solutionOf(task).map((line) =>
-    isForOne && line === 'kubectl delete pods -l app=shop' ? DELETE_POD : line,
+  return solutionOf(task).map((action) =>
+    isForOne && action === 'kubectl delete pods -l app=shop' ? DELETE_POD : asLine(action),
   );
-}
-
-/** The seconds that a solution's line waits, if that's all that it does. */
-export function parseWait(line: string | Fault): number | undefined {
-  const seconds = typeof line === 'string' ? /^sleep (\d+)$/.exec(line)?.[1] : undefined;
-  return seconds === undefined ? undefined : Number(seconds);
 }
 
 const READ_ONLY = [

@@ -1,9 +1,10 @@
 /* Plays an attempt at an incident through the workstation's terminal, as a reader would. */
 import { stripVTControlCharacters } from 'node:util';
-import { SECOND } from '../../labs/cluster/kernel/index.ts';
+import { runPreloaded, SECOND } from '../../labs/cluster/kernel/index.ts';
 import { incidentLab } from '../../labs/host/incident/incident-lab.ts';
 import type { IncidentRun } from '../../labs/host/incident/incident-run.ts';
 import { openSession } from '../../labs/host/open-session.ts';
+import { actionTask } from '../../labs/host/player/play-task.ts';
 import { causeNumberOf, hostIndexOf } from '../../labs/host/protocol/attempt.ts';
 import type { Session } from '../../labs/host/session.ts';
 import type { Action, NamedIncident } from '../../labs/incidents/incident.ts';
@@ -63,7 +64,8 @@ export class Attempt {
   apply(actions: readonly Action[]): void {
     for (const action of actions) {
       if (typeof action !== 'string') {
-        this.session.input({ type: 'fault', fault: action });
+        const outcome = runPreloaded(actionTask(this.session, action));
+        if (outcome !== 0) throw new Error(`${JSON.stringify(action)} ended with ${outcome}`);
         continue;
       }
       const { code, output } = this.type(action);

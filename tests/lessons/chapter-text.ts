@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
+import { asLine } from '../../labs/topology/action.ts';
 import { solutionOf, solvingLineOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { ChecklistTask } from '../../labs/lessons/kit/definition/steps.ts';
@@ -67,11 +68,12 @@ export function hasChecklists(text: string): boolean {
 export function actionsOfTask(task: ChecklistTask): Action[] {
   const { fails, prints } = task;
   const outcome = { ...(prints && { prints }), ...(fails && { fails }) };
-  return solutionOf(task).map((line) =>
-    typeof line === 'string'
-      ? { run: { command: line, ...(line === solvingLineOf(task) && outcome) } }
-      : { fault: line },
-  );
+  return solutionOf(task).map((action) => {
+    const line = asLine(action);
+    if (typeof line !== 'string') return { fault: line };
+    const run = typeof action === 'object' && 'command' in action ? action : { command: line };
+    return { run: { ...run, ...(line === solvingLineOf(task) && outcome) } };
+  });
 }
 
 /** One part for each of the chapter's labs. The first has the chapter's name. */

@@ -1,5 +1,6 @@
 /* Takes a step's `essentialAction` out of its solution, for any-state.full.test.ts. */
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
+import { asLine } from '../../labs/topology/action.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 
 type Solution = StepText['solution'];
@@ -18,7 +19,8 @@ const COMMAND = /(?:'[^']*'|"(?:\\.|[^"\\])*"|[^;'"])+/g;
 
 /** The solution without the commands and faults that contain `action`. */
 export function leaveOut(solution: Solution, action: string): Solution {
-  return solution.flatMap((line): Solution => {
+  return solution.flatMap((original): Solution => {
+    const line = asLine(original);
     if (typeof line !== 'string') {
       const name = `${line.kind} ${'machine' in line ? line.machine : ''}`;
       return name.includes(action) ? [] : [line];

@@ -1,7 +1,7 @@
 // Helpers for testing the Essentials labs, whose steps are checklists of tasks.
 import { runPreloaded, SECOND } from '../../labs/cluster/kernel/index.ts';
 import type { Session } from '../../labs/host/session.ts';
-import { scriptTask } from '../../labs/host/steps/play-script.ts';
+import { playTask } from '../../labs/host/player/play-task.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 
 export function resultOf(session: Session, id: string) {
@@ -14,8 +14,7 @@ export function perform(session: Session, lines: StepText['solution']): string {
   for (const line of lines) {
     session.runTo(session.nowUs + SECOND);
     session.takeOutput('workstation');
-    if (typeof line === 'string') runPreloaded(scriptTask(session, [line], () => undefined));
-    else session.input({ type: 'fault', fault: line });
+    runPreloaded(playTask(session, [line]));
     output = session.takeOutput('workstation');
   }
   return output.replace(/^.*\n/, '');

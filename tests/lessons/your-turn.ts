@@ -1,6 +1,7 @@
 /* Helpers for testing the unguided task that ends each chapter. */
 import { expect } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
+import { asLine } from '../../labs/topology/action.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
@@ -32,7 +33,7 @@ export function attempt(
   lines: StepText['solution'],
 ): string | undefined {
   const stepOf = () => session.checkSteps().find((step) => step.id === id)!;
-  for (const line of lines) {
+  for (const line of lines.map((one) => asLine(one))) {
     const action =
       typeof line === 'string' ? { run: { command: line, fails: '' } } : { fault: line };
     expect(followText(session, [action], 0)).toEqual([]);

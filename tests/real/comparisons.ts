@@ -3,15 +3,15 @@
  * the simulator. A comparison has no verdict of its own, so it goes on after any failure.
  */
 import { findIncident } from '../../labs/incidents/index.ts';
+import { asLine, type Action } from '../../labs/topology/action.ts';
 import { deployShop, STOREFRONT_PORT, topologyOf } from '../../labs/incidents/shop.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
-import type { Fault } from '../../labs/topology/fault.ts';
 import { withSetup, type TopologySpec } from '../../labs/topology/spec.ts';
 import { comparedLabs } from '../../src/tested/compared-labs.ts';
 import type { Procedure, Stage } from '../../src/tested/procedure.ts';
 import { readChapters } from '../lessons/chapter-text.ts';
 
-type Action = string | Fault | { readonly text: string; readonly prints: string };
+type Entry = Action | { readonly text: string; readonly prints: string };
 
 const CHAPTERS = Object.keys(comparedLabs).filter((page) => !page.startsWith('essentials/'));
 const ESSENTIALS = 'control-plane worker-nodes single-node stacked five-nodes external'.split(' ');
@@ -29,7 +29,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   'scale-up-ignored': 'missing-kubeconfig',
 };
 /** For the chapters' commands that the real hosts can't run. */
-const STAND_INS: Readonly<Record<string, Action>> = {
+const STAND_INS: Readonly<Record<string, Entry>> = {
   // They have no crictl, so these act on the container's process.
   "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'": 'ssh worker-1 pkill nginx',
   'ssh cp-1 crictl ps --name kube-apiserver': {
@@ -74,7 +74,7 @@ function ofChapter(name: string): Procedure {
   const { topology } = findLesson(lab)!;
   return compare(
     SETUPS[name] ? withSetup(topology, SETUPS[name]) : topology,
-    actions.flatMap((action): Action[] => {
+    actions.flatMap((action): Entry[] => {
       if ('fault' in action) return [action.fault];
       const { command, fails, prints = '' } = action.run;
       const own = STAND_INS[command] ?? { text: command, prints: fails ?? prints };
@@ -85,7 +85,7 @@ function ofChapter(name: string): Procedure {
 
 function ofSolutions(id: string): Procedure {
   const { topology, words } = findLesson(id)!;
-  const solutions = words.steps.flatMap(({ solution }) => solution as readonly Action[]);
+  const solutions = words.steps.flatMap(({ solution }) => solution as readonly Entry[]);
   return compare(withSetup(topology, AWAIT_PODS), solutions);
 }
 
@@ -114,8 +114,9 @@ function withoutCrictl(line: string): string | undefined {
   return line.includes('crictl') ? undefined : line;
 }
 
-function compare(topology: TopologySpec, list: readonly Action[]): Procedure {
-  const actions: Stage['actions'] = list.map((action) => {
+function compare(topology: TopologySpec, list: readonly Entry[]): Procedure {
+  const actions: Stage['actions'] = list.map((entry) => {
+    const action = typeof entry === 'object' && 'prints' in entry ? entry : asLine(entry);
     if (typeof action === 'object' && 'kind' in action) return { line: 1, fault: action };
     const command = typeof action === 'string' ? { text: action } : action;
     return { line: 1, host: 'workstation', mayFail: true, ...command };

@@ -1,6 +1,7 @@
 /* Follows a procedure on a real cluster, by the same rules as `quorate test`. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { explainFailure, quoteCommand } from '../../labs/host/markdown/failures.ts';
+import { asLine, isFault } from '../../labs/topology/action.ts';
 import { LabFileError, type CheckBlock } from '../../labs/markdown/index.ts';
 import type { Entry, Procedure, Stage } from '../../src/tested/procedure.ts';
 import { RECORDED_COLUMNS_MAX, type Result } from '../fidelity/real-cluster/recording.ts';
@@ -54,7 +55,11 @@ export class Follower {
     for (const [path, text] of Object.entries(topology.files ?? {})) {
       await cluster.workstation.write(path, substitutions.apply(text));
     }
-    const commands = [...(topology.past ?? []).map((text) => ({ line: 1, text })), ...setup];
+    const past = (topology.past ?? []).map((action) => {
+      if (isFault(action)) throw new Error('A setup can’t cause a fault on a real cluster.');
+      return { line: 1, text: asLine(action) };
+    });
+    const commands = [...past, ...setup];
     for (const command of commands) {
       const entry = { ...command, host: 'workstation', mayFail: false };
       const ended = await this.#run(entry, async (text) => {

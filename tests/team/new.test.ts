@@ -25,6 +25,6 @@ test.each([
 });
 
 test('every export of #course/lab is documented', () => {
-  const pages = ['docs/authoring.md', 'docs/compatibility.md'];
+  const pages = ['docs/authoring.md', 'docs/steps.md', 'docs/compatibility.md'];
   expect(findUndocumented(Object.keys(api), ...pages)).toEqual([]);
 });

@@ -45,7 +45,7 @@ const componentNames = [
 const protocol = /^labs\/host\/protocol\//;
 /** A lesson's text, and the playgrounds' names. Like the protocol, they import only types. */
 const lessonSteps =
-  /^labs\/lessons\/(?:[\w*-]+\/steps|kit\/\w+\/steps|playground\/cluster-name)\.ts$/;
+  /^labs\/(?:lessons\/(?:(?:kit\/)?[\w*-]+\/steps|\w+\/cluster-name)|topology\/action)\.ts$/;
 /** Pages get only the text of other lessons' steps: see scripts/build/plugins/lesson-text.ts. */
 const loadedWhole = /^labs\/lessons\/(?:landing|playground|kit\/\w+)\/(?:steps|cluster-name)\.ts$/;
 /** Designs and their reports, which the designer's page and `quorate drill` share. */

@@ -43,7 +43,7 @@ export const quorum: Demo = {
   goal: 'Write to both sides of a partition, with a quorum of two and then of one',
   cluster: 'etcd-3',
   // The restart hands the leadership to another member, so that the one to cut off is a follower.
-  setup: [{ kind: 'restart', machine: LONER, unit: 'etcd' }, 3, `etcdctl put ${KEY} 10`],
+  setup: [{ kind: 'restart', machine: LONER, unit: 'etcd' }, 'sleep 3', `etcdctl put ${KEY} 10`],
   controls: [write, change, repair],
   experiment: [
     press(write),

@@ -2,7 +2,7 @@ import { exactly, none, some } from '../../observers/account/facts.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import type { Copy } from '../../observers/trial-shape.ts';
 import { isUsed } from '../common-facts.ts';
-import type { Action, Button, Demo, WriteAction } from '../demo.ts';
+import type { Button, Demo, WriteAction } from '../demo.ts';
 import { changeButton, justUsed, press } from './change.ts';
 
 function readStored({ trial }: Scene): Copy {
@@ -10,7 +10,7 @@ function readStored({ trial }: Scene): Copy {
 }
 
 /** Each person edits the file that they read at the start. */
-function update(writer: WriteAction['writer'], field: string, value: string): Action {
+function update(writer: WriteAction['writer'], field: string, value: string): WriteAction {
   const edit = `sed 's/^  ${field}: .*/  ${field}: "${value}"/' read.yaml`;
   const command = `${edit} | kubectl replace --field-manager=${writer} -f -`;
   return { writer, field, value, command };

@@ -4,7 +4,7 @@
  * record-figure.ts plays a run's experiment for the build, and demo-server.ts plays one for a page.
  */
 import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
-import type { Action, Control, Demo, DemoState, Phase } from '../../demos/demo.ts';
+import type { Control, ControlAction, Demo, DemoState, Phase } from '../../demos/demo.ts';
 import { choosePhase, formatPhase, TARGETS } from '../../demos/phases.ts';
 import { hasSteps } from '../../demos/view.ts';
 import { findPlayground } from '../../lessons/playground/lesson.ts';
@@ -16,15 +16,16 @@ import type { StateReader } from '../../observers/state/index.ts';
 import { Tracer } from '../../observers/trace/index.ts';
 import { readRuleFiles } from '../../rules/files.ts';
 import { pathOfRule } from '../../rules/index.ts';
+import { commandOf, isSavedFile, parseWait, type SavedFile } from '../../topology/action.ts';
 import { runWithImports } from '../modules/index.ts';
 import type { Parts } from '../parts.ts';
+import { playTask } from '../player/play-task.ts';
 import type { DemoLog } from '../protocol/demo.ts';
 import { EDIT_RULE, type DemoRecord, type DemoUse, type PanelFrame } from '../protocol/figure.ts';
 import type { HealthLevel, LevelChange, Mark } from '../protocol/history.ts';
 import type { CommandTrace, Scene } from '../protocol/protocol.ts';
 import { Controls } from '../server/controls.ts';
 import { Session } from '../session.ts';
-import { scriptTask } from '../steps/play-script.ts';
 import { findEntry, Monitor, type MonitorReport } from './monitors.ts';
 import { TrialMeter } from './trial-meter.ts';
 
@@ -90,7 +91,7 @@ export class DemoRun {
   #scene: Scene | undefined;
   #hasFailed = false;
   /** What the latest control has left to do after a pause. */
-  #paused: { readonly untilUs: number; readonly actions: readonly Action[] } | undefined;
+  #paused: { readonly untilUs: number; readonly actions: readonly ControlAction[] } | undefined;
   #phase: Phase | undefined;
   #text = '';
   #verdicts: DemoStatus['verdicts'] = {};
@@ -277,43 +278,34 @@ export class DemoRun {
     yield* this.#perform(actions, false);
   }
 
-  *#perform(actions: readonly Action[], isTraced: boolean): HostTask {
+  *#perform(actions: readonly ControlAction[], isTraced: boolean): HostTask {
     const { session } = this;
     for (const [at, action] of actions.entries()) {
-      if (typeof action === 'number') {
-        // The tracer notices a blocked hop only if it's read while the cluster runs.
-        for (let waitedUs = 0; waitedUs < action * SECOND; waitedUs += TICK_US) {
-          yield* this.#wait(TICK_US);
-          this.#tracer?.read();
-        }
-      } else if (typeof action === 'string') {
-        if (isTraced) this.#startTrace();
-        yield* scriptTask(session, [action], () => undefined);
-      } else if ('kind' in action) {
-        session.input({ type: 'fault', fault: action });
-      } else if ('pauseSeconds' in action) {
+      if (typeof action === 'object' && 'pauseSeconds' in action) {
         const untilUs = session.nowUs + action.pauseSeconds * SECOND;
         this.#paused = { untilUs, actions: actions.slice(at + 1) };
         break;
-      } else if ('writer' in action) {
-        yield* scriptTask(session, [action.command], () => undefined);
-        this.meter!.noteWrite(action, session.commands.at(-1)!.code === 0);
-      } else {
-        this.#save(action.path, action.text);
       }
-      yield* session.cluster.kernel.finishStall();
+
+      const isWait = parseWait(action) !== undefined;
+      if (isSavedFile(action)) this.#noteSave(action);
+      else if (isTraced && !isWait && commandOf(action) !== undefined) this.#startTrace();
+      // The tracer notices a blocked hop only if it's read while the cluster runs.
+      const between = (): void => void (isWait && this.#tracer?.read());
+      yield* playTask(session, [action], { hidesWaits: isWait, between });
+      if (typeof action === 'object' && 'writer' in action) {
+        this.meter!.noteWrite(action, session.commands.at(-1)!.code === 0);
+      }
     }
     // Nobody reads the terminal.
     session.takeOutput('workstation');
   }
 
-  #save(path: string, text: string): void {
+  #noteSave({ path, text }: SavedFile): void {
     const { rule } = this.demo;
-    if (rule && path === pathOfRule(rule.name) && text !== this.ruleText) {
-      this.ruleText = text;
-      this.meter!.forgetDecisions();
-    }
-    this.session.input({ type: 'write-file', machine: 'workstation', path, text });
+    if (!rule || path !== pathOfRule(rule.name) || text === this.ruleText) return;
+    this.ruleText = text;
+    this.meter!.forgetDecisions();
   }
 
   #startTrace(): void {

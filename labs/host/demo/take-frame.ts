@@ -1,7 +1,7 @@
 /* What a figure with a clock shows at this moment. */
 import { parseTimestamp } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
-import type { Action, Demo, DemoState } from '../../demos/demo.ts';
+import type { ControlAction, Demo, DemoState } from '../../demos/demo.ts';
 import type { Figure } from '../../demos/figure.ts';
 import { isTrueOf } from '../../demos/phases.ts';
 import { podsOf } from '../../demos/shop.ts';
@@ -127,7 +127,7 @@ function markStopping(demo: Demo, state: DemoState, component: ComponentState): 
     : component;
 }
 
-function isStopOf(action: Action, { host, name }: ComponentState): boolean {
+function isStopOf(action: ControlAction, { host, name }: ComponentState): boolean {
   if (typeof action !== 'object' || !('kind' in action) || action.kind !== 'stop') return false;
   return action.machine === host && action.unit === name;
 }

@@ -20,10 +20,19 @@ import {
   standardExpectations,
   standardShortcutsFor,
 } from '../../incidents/standard-checks.ts';
+import { isExpectation, type Expectation } from '../../lessons/kit/definition/expectation.ts';
+import {
+  commandOf,
+  isFault,
+  isSavedFile,
+  machineOf,
+  type HostCommand,
+} from '../../topology/action.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { generationOf } from '../../topology/generations.ts';
-import { injectFault } from '../inject-fault.ts';
+import { applyHidden } from '../player/hidden.ts';
 import type { CheckState } from '../protocol/incident.ts';
+import type { Expectations } from '../steps/expectations.ts';
 import type { BackOffs } from '../waits/back-offs.ts';
 import { trackRepairedHosts } from './repaired-hosts.ts';
 import { STEADY_US, type RequestHistory } from './request-history.ts';
@@ -55,6 +64,8 @@ export interface CheckContext {
   readonly customers: RequestHistory;
   readonly api: RequestHistory;
   readonly backOffs: BackOffs;
+  /** Only if an expectation asserts facts. */
+  readonly facts: Expectations | undefined;
   readonly sideEffects: SideEffects | undefined;
   readonly workarounds: Workarounds | undefined;
 }
@@ -176,10 +187,10 @@ export class Check {
     this.#set({ state: 'running', message: title });
     let problem: string | undefined;
     for (const step of run) {
-      if (typeof step === 'string') {
-        if ((yield* this.#runLine(step)) !== 0) this.brokenLines.push(step);
-      } else if ('kind' in step) injectFault(cluster, step);
-      else if ((yield* this.#runLine(step.run)) !== 0) problem ??= step.otherwise;
+      if (isExpectation(step)) {
+        if (!(yield* this.#isMet(step))) problem ??= step.otherwise;
+      } else if (isFault(step) || isSavedFile(step)) applyHidden(cluster, step);
+      else if ((yield* this.#runLine(step)) !== 0) this.brokenLines.push(commandOf(step)!);
     }
     yield* sleep(STEADY_US);
     problem ??= yield* this.#awaitHealth(RESTART_TIMEOUT_US);
@@ -220,17 +231,26 @@ export class Check {
       ...(scenario.cause.expectations ?? []),
       ...standardExpectations(cluster.topology),
     ];
-    for (const { run, otherwise } of expectations) {
-      if ((yield* this.#runLine(run)) !== 0) return otherwise;
+    for (const expectation of expectations) {
+      if (!(yield* this.#isMet(expectation))) return expectation.otherwise;
     }
     return undefined;
   }
 
-  /** Runs a shell line and returns its exit code, or undefined if the shell was killed. */
-  *#runLine(line: string): Task<number | undefined> {
+  *#isMet(expectation: Expectation): Task<boolean> {
+    if ('asserts' in expectation) return this.#setting.facts!.hold(expectation.asserts);
+    return (yield* this.#runLine(expectation.run)) === 0;
+  }
+
+  /** Runs a shell line and returns its exit code, or undefined if it has none. */
+  *#runLine(line: string | HostCommand): Task<number | undefined> {
     const { cluster, customers, host } = this.#setting;
     const failures = customers.failures - this.#excusedFailures;
-    const shell = cluster.runLine(host, `cd; FAILED_REQUESTS=${failures}\n${line}`)!;
+    const name = machineOf(line);
+    const machine = name === undefined ? host : cluster.machine(name);
+    const script = `cd; FAILED_REQUESTS=${failures}\n${commandOf(line)}`;
+    const shell = machine.isOn ? cluster.runLine(machine, script) : undefined;
+    if (!shell) return undefined;
     const first = yield* select({ exited: shell.exited, late: after(LINE_TIMEOUT_US) });
     if (first.which === 'late') shell.signal('SIGKILL');
     return shell.exit?.code;
@@ -246,6 +266,12 @@ export class Check {
     this.state = state;
     this.changed.notify();
   }
+}
+
+/** The scenario's own, including those of its restart. */
+export function listExpectations({ cause, incident }: Scenario): Expectation[] {
+  const steps = cause.restart?.run.filter(isExpectation) ?? [];
+  return [...(incident.expectations ?? []), ...(cause.expectations ?? []), ...steps];
 }
 
 function findRebootedHosts({ run }: Restart): string[] {

@@ -9,10 +9,11 @@ import {
 } from '../../incidents/distractions.ts';
 import type { Scenario } from '../../incidents/incident.ts';
 import { deployShop } from '../../incidents/shop.ts';
+import { asLine } from '../../topology/action.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { generationOf } from '../../topology/generations.ts';
 import { machinesOf } from '../../topology/spec.ts';
-import { injectFault } from '../inject-fault.ts';
+import { playSetup } from '../player/hidden.ts';
 import type {
   CheckState,
   IncidentBrief,
@@ -23,8 +24,9 @@ import type {
   TimelineEntry,
 } from '../protocol/incident.ts';
 import { HINT_COUNT, type Score } from '../protocol/incident-result.ts';
+import { loadExpectations } from '../steps/load-expectations.ts';
 import { BackOffs } from '../waits/back-offs.ts';
-import { Check, type CheckContext } from './check.ts';
+import { Check, listExpectations, type CheckContext } from './check.ts';
 import { incidentCommand } from './command.ts';
 import {
   API_PERIOD_US,
@@ -89,9 +91,11 @@ export class IncidentRun {
     const run = new IncidentRun(cluster, scenario);
     const { kernel, topology } = cluster;
     const distraction = run.#distraction ? installDistraction(run.#distraction, topology) : [];
-    for (const line of [...distraction, ...deployShop, ...(scenario.incident.setup ?? [])]) {
-      yield* cluster.runSetupLine(line, LINE_TIMEOUT_US, between);
-    }
+    const setup = [...distraction, ...deployShop, ...(scenario.incident.setup ?? [])];
+    yield* playSetup(cluster, setup, { timeoutUs: LINE_TIMEOUT_US, between });
+    const assertsFacts = listExpectations(scenario).some((one) => 'asserts' in one);
+    const facts = assertsFacts ? yield* loadExpectations(cluster) : undefined;
+    facts?.start();
     yield* kernel.runTask(kernel.nowUs + SETTLE_US, between);
     const host = cluster.addOutsideHost('monitor', MONITOR_ADDRESS);
     extendCertificate(host, KUBECONFIG);
@@ -108,7 +112,7 @@ export class IncidentRun {
     yield* run.#inject(between);
     sideEffects?.excuseCause();
     workarounds?.notePage();
-    run.#page(host, { sideEffects, workarounds });
+    run.#page(host, { facts, sideEffects, workarounds });
     return run;
   }
 
@@ -164,13 +168,12 @@ export class IncidentRun {
     const { kernel } = this.#cluster;
     for (const { run, note } of inject) {
       if (note !== undefined) this.#note({ atUs: kernel.nowUs, kind: 'cause', text: note });
-      if (typeof run === 'string') yield* this.#cluster.runSetupLine(run, LINE_TIMEOUT_US, between);
-      else injectFault(this.#cluster, run);
+      yield* playSetup(this.#cluster, [run], { timeoutUs: LINE_TIMEOUT_US, between });
     }
     yield* kernel.runTask(kernel.nowUs + pageAfterSeconds * SECOND, between);
   }
 
-  #page(host: Machine, audits: Pick<CheckContext, 'sideEffects' | 'workarounds'>): void {
+  #page(host: Machine, audits: Pick<CheckContext, 'facts' | 'sideEffects' | 'workarounds'>): void {
     const { api, customers, scenario } = this;
     const cluster = this.#cluster;
     const { kernel } = cluster;
@@ -256,7 +259,7 @@ function briefOf(
     pagedUs: nowUs,
     evidence,
     explanation,
-    fix,
+    fix: fix.map((action) => asLine(action)),
     highlight,
     hints,
     prevention,

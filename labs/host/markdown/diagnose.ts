@@ -1,6 +1,6 @@
 /* Works out why a runbook's command failed, and what its author can do about it. */
 import { isPromQl } from '../../markdown/promql.ts';
-import type { Outcome } from './failures.ts';
+import type { Outcome } from '../player/index.ts';
 import type { UnsetVariable } from './unset-variables.ts';
 
 export interface HostFacts {

@@ -1,8 +1,6 @@
 import type { Command } from '../../markdown/index.ts';
 import type { LoggedFailure } from '../../shell/bash/failure-log.ts';
-
-/** How a command ended: its exit code, or the reason that it has none. */
-export type Outcome = number | 'timeout' | 'off';
+import type { Outcome } from '../player/index.ts';
 
 const QUOTED_LENGTH_MAX = 70;
 export const NOT_FOUND = 127;

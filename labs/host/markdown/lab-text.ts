@@ -1,5 +1,6 @@
 import type { LessonText } from '../../lessons/kit/definition/steps.ts';
-import type { MarkdownLab, MarkdownStep } from '../../markdown/markdown-lab.ts';
+import type { Command, MarkdownLab, MarkdownStep } from '../../markdown/markdown-lab.ts';
+import type { Action } from '../../topology/action.ts';
 
 /** A Markdown lab's title and steps, in the form that every lesson has them. */
 export function describeLab(file: MarkdownLab): LessonText {
@@ -17,7 +18,7 @@ export function describeLab(file: MarkdownLab): LessonText {
       text: step.text,
       hints: step.hints,
       ...(step.focus && { focus: step.focus }),
-      solution: describeSolution(step),
+      solution: listActions(step),
       done: isIncident ? 'the incident is resolved.' : 'the check passes.',
     })),
     markdown: { closing },
@@ -33,16 +34,23 @@ function formatValues({ values }: MarkdownLab): string {
   return `Values filled in for this lab:\n\n${rows.join('\n')}\n\n`;
 }
 
-/** Only for display, since `MarkdownRun` types the blocks themselves. */
-function describeSolution({ blocks, manualSteps = [] }: MarkdownStep): string[] {
+/** A manual step becomes a comment, so that the terminal says what was left out. */
+function listActions({ blocks, manualSteps = [] }: MarkdownStep): Action[] {
   const entries = blocks.flatMap(({ commands, hosts }) => {
-    const where = hosts.join() === 'workstation' ? '' : `On ${hosts.join(', ')}: `;
-    return commands.map(({ line, text }) => ({ line, text: where + text }));
+    const finished = commands.filter(({ isUnfinished }) => !isUnfinished);
+    return hosts.flatMap((host) =>
+      finished.map((command) => ({ line: command.line, actions: toActions(command, host) })),
+    );
   });
   for (const { line, reason, text } of manualSteps) {
     const next = entries.findIndex((entry) => entry.line > line);
-    const note = `# Manual step, not run: ${text.split('\n')[0]} (${reason})`;
-    entries.splice(next === -1 ? entries.length : next, 0, { line, text: note });
+    const note = `# Manual step, not run: ${text.split('\n')[0]} (${reason.replaceAll('\n', ' ')})`;
+    entries.splice(next === -1 ? entries.length : next, 0, { line, actions: [note] });
   }
-  return entries.map(({ text }) => text);
+  return entries.flatMap(({ actions }) => actions);
+}
+
+function toActions({ text, waitSeconds }: Command, machine: string): Action[] {
+  const lines = waitSeconds ? [`sleep ${waitSeconds}`, text] : [text];
+  return machine === 'workstation' ? lines : lines.map((command) => ({ machine, command }));
 }

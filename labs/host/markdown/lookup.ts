@@ -5,7 +5,7 @@ import { suggest } from '../../markdown/near-miss.ts';
 import { isPlain } from '../../markdown/settings/values.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { LOOKUP_FAILED } from './failures.ts';
-import { killTree } from './shell-checks.ts';
+import { killTree } from '../steps/shell-check.ts';
 
 const TIMEOUT_SECONDS = 30;
 const POLL_US = 10 * MILLISECOND;

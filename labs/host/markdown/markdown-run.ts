@@ -1,4 +1,4 @@
-import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
+import { MINUTE, SECOND, type HostTask } from '../../cluster/kernel/index.ts';
 import {
   LabFileError,
   type Command,
@@ -7,21 +7,23 @@ import {
 } from '../../markdown/markdown-lab.ts';
 import { isLogin } from '../../markdown/commands.ts';
 import type { Cluster } from '../../topology/cluster.ts';
+import { playHidden } from '../player/hidden.ts';
 import type { Session } from '../session.ts';
 import { explainFailure } from './failures.ts';
 import { labCommand } from './lab-command.ts';
-import { ShellChecks } from './shell-checks.ts';
-import { COMMAND_TIMEOUT_US, Typist } from './typist.ts';
+import { StepChecks } from './step-checks.ts';
 
 /** Lets the cluster react to the setup before the reader arrives, as in the course's own labs. */
 const SETTLE_US = 20 * SECOND;
 /** Long enough for a crashed container's back-off, which can be five minutes. */
 const SOLVED_WITHIN_US = 330 * SECOND;
+const SETUP_TIMEOUT_US = 10 * MINUTE;
+/** Ctrl-C, then ssh's escape sequence. It closes a session whatever runs in it. */
+const DISCONNECT = '\u0003\r~.';
 
 /** The parts of an open Markdown lab that a lesson written in TypeScript doesn't need. */
 export class MarkdownRun {
-  readonly checks: ShellChecks;
-  readonly typist: Typist;
+  readonly checks: StepChecks;
   readonly #session: Session;
   readonly #file: MarkdownLab;
   /** The step whose solution was typed last. */
@@ -31,8 +33,7 @@ export class MarkdownRun {
   private constructor(session: Session, file: MarkdownLab) {
     this.#session = session;
     this.#file = file;
-    this.checks = new ShellChecks(session.cluster, file.steps);
-    this.typist = new Typist(session);
+    this.checks = new StepChecks(session.cluster, file.steps);
   }
 
   /** Throws a `LabFileError` if a setup command fails. */
@@ -50,7 +51,7 @@ export class MarkdownRun {
 
   /** True while a solution is being typed, and then until its step passes or is given up on. */
   get isActive(): boolean {
-    if (this.typist.isBusy) return true;
+    if (this.#session.player.isBusy) return true;
     if (this.#solving === undefined) return false;
     const { nowUs } = this.#session;
     this.#solveUntilUs = Math.min(this.#solveUntilUs, nowUs + SOLVED_WITHIN_US);
@@ -62,7 +63,8 @@ export class MarkdownRun {
    * because it can't tell the reader's damage from the outage that the setup caused.
    */
   solve(step: string): void {
-    if (this.typist.isBusy) return;
+    const { lesson, player } = this.#session;
+    if (player.isBusy) return;
     const { steps } = this.#file;
     const index = steps.findIndex(({ id }) => id === step);
     const blocks = steps[index]?.blocks ?? [];
@@ -70,20 +72,9 @@ export class MarkdownRun {
     for (const host of new Set(blocks.flatMap(({ hosts }) => hosts))) {
       this.#restoreLogin(host, findOpenLogin(earlier, host));
     }
-    for (const { commands, hosts } of blocks) {
-      const finished = commands.filter(({ isUnfinished }) => !isUnfinished);
-      for (const host of hosts) for (const command of finished) this.#type(host, command);
-    }
+    for (const action of lesson.words.steps[index]?.solution ?? []) player.play(action);
     this.#solving = step;
     this.#solveUntilUs = Infinity;
-  }
-
-  #type(host: string, { text, waitSeconds }: Command): void {
-    if (waitSeconds) {
-      const timeoutUs = waitSeconds * SECOND + COMMAND_TIMEOUT_US;
-      this.typist.enqueue(host, `sleep ${waitSeconds}`, undefined, timeoutUs);
-    }
-    this.typist.enqueue(host, text);
   }
 
   /** The reader's ssh session may be frozen, or on another host than the commands are meant for. */
@@ -92,8 +83,10 @@ export class MarkdownRun {
     const freeze = this.#session.observeSsh()[terminal]?.freeze;
     const isStuck = freeze !== undefined && freeze.cause !== 'retrying';
     if (foreground === login && !isStuck) return;
-    if (isStuck || foreground?.startsWith('ssh ')) this.typist.disconnect(terminal);
-    if (login !== undefined) this.typist.enqueue(terminal, login);
+    if (isStuck || foreground?.startsWith('ssh ')) {
+      this.#session.input({ type: 'type', terminal, text: DISCONNECT });
+    }
+    if (login !== undefined) this.#session.player.play({ machine: terminal, command: login });
   }
 }
 
@@ -106,11 +99,9 @@ function findOpenLogin(blocks: readonly CommandBlock[], terminal: string): strin
 }
 
 function* runSetup(cluster: Cluster, command: Command, between?: () => void): HostTask {
-  const hidden = cluster.startHidden(cluster.machine('workstation'), command.text);
-  const { process, output } = hidden;
-  if (process) yield* cluster.awaitExit(process, COMMAND_TIMEOUT_US, between);
-  const code = process?.exit?.code;
-  if (code === 0) return;
-  const message = explainFailure(command, 'workstation', process ? (code ?? 'timeout') : 'off');
-  throw new LabFileError(command.line, `Setup failed. ${message}`, output.text);
+  const options = { timeoutUs: SETUP_TIMEOUT_US, between };
+  const { outcome, output } = yield* playHidden(cluster, command.text, options);
+  if (outcome === 0) return;
+  const message = explainFailure(command, 'workstation', outcome);
+  throw new LabFileError(command.line, `Setup failed. ${message}`, output);
 }

@@ -7,6 +7,7 @@ import {
   type MarkdownStep,
 } from '../../markdown/markdown-lab.ts';
 import { startFailureLog, type LoggedFailure } from '../../shell/bash/failure-log.ts';
+import type { Outcome } from '../player/index.ts';
 import type { Session } from '../session.ts';
 import {
   checkVariables,
@@ -24,9 +25,8 @@ import {
   formatMinutes,
   NOT_FOUND,
   quoteCommand,
-  type Outcome,
 } from './failures.ts';
-import type { CheckFailure } from './shell-checks.ts';
+import type { CheckFailure } from './step-checks.ts';
 import type { TestReport } from './test-report.ts';
 import { advance, describeHosts, enter } from './test-terminals.ts';
 import { VariableTracker } from './unset-variables.ts';

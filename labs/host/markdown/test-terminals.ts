@@ -1,8 +1,8 @@
 /* The hosts' terminals, as the test uses them: enter a command, and get back to a prompt. */
 import { MILLISECOND, SECOND, type HostTask } from '../../cluster/kernel/index.ts';
+import { actionTask } from '../player/play-task.ts';
 import type { Session } from '../session.ts';
 import type { Evidence, HostFacts } from './diagnose.ts';
-import type { Outcome } from './failures.ts';
 
 const SLICE_US = 50 * MILLISECOND;
 /** Ctrl-C, then the keys that quit nano and vi without saving, Ctrl-\, and ssh's escape. */
@@ -15,12 +15,9 @@ export function* enter(
   text: string,
   timeoutUs: number,
 ): HostTask<Pick<Evidence, 'host' | 'outcome' | 'output'>> {
-  const outcomes: Outcome[] = [];
   const startUs = session.nowUs;
   session.takeOutput(terminal);
-  session.markdown!.typist.enqueue(terminal, text, (one) => outcomes.push(one), timeoutUs);
-  while (outcomes.length === 0) yield* advance(session);
-  const outcome = outcomes[0]!;
+  const outcome = yield* actionTask(session, { machine: terminal, command: text }, { timeoutUs });
   let output = outputOf(session.takeOutput(terminal));
   if (outcome === 'timeout') {
     // An editor's screen is only noise in a report.

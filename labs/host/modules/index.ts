@@ -33,8 +33,11 @@ export async function runWithImports<T>(table: ModuleTable, task: HostTask<T>): 
   }
 }
 
-/** These modules are half the size of a whole lab, and most labs never need them. */
-const NEVER_PREFETCHED = ['node', 'node-packages', 'rule-sandbox'];
+/**
+ * The first three are half the size of a whole lab, and most labs never need them. A lab that needs
+ * the last loads it as it opens.
+ */
+const NEVER_PREFETCHED = ['node', 'node-packages', 'rule-sandbox', 'expectations'];
 
 /**
  * Loads the modules in the background, so that an open lab keeps working if the network drops or

@@ -9,6 +9,7 @@ export const shellModules = {
   'linux-tools': () => import('../../shell/linux-tools.ts'),
   shutdown: () => import('../../cluster/machine/shutdown.ts'),
   solver: () => import('../steps/solver.ts'),
+  expectations: () => import('../steps/expectations.ts'),
   awk: () => import('../../shell/awk/index.ts'),
   regex: () => import('../../shell/regex/compile.ts'),
   etcdutl: () => import('../../shell/etcdutl/index.ts'),

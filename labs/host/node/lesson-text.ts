@@ -1,5 +1,6 @@
 /* Formats a lesson's text for a terminal. Markdown is printed as it is, since it's readable. */
 import type { LessonText, StepText } from '../../lessons/kit/definition/steps.ts';
+import { commandOf, machineOf } from '../../topology/action.ts';
 import type { WhyAnswer } from '../protocol/protocol.ts';
 import { formatWhy } from '../reporter/why-text.ts';
 
@@ -33,7 +34,11 @@ export function formatHint(step: StepText | undefined, shownBefore: number): str
 /** A Markdown lab's solution can run in other hosts' terminals, which the reader can't see. */
 export function formatSolution({ markdown, steps }: LessonText, id: string): string {
   const solution = (markdown && steps.find((step) => step.id === id)?.solution) ?? [];
-  return solution.map((line) => (typeof line === 'string' ? `  ${line}\n` : '')).join('');
+  const lines = solution.map((action) => {
+    const machine = machineOf(action);
+    return `  ${machine === undefined ? '' : `On ${machine}: `}${commandOf(action)}\n`;
+  });
+  return lines.join('');
 }
 
 /** Why `why` would spoil the current step, if it would. */

@@ -26,12 +26,14 @@ export interface IncidentSummary extends Pick<
 /** The answers for one attempt. The page shows each only when the reader asks or succeeds. */
 export interface IncidentBrief extends Pick<
   Cause,
-  'hints' | 'evidence' | 'explanation' | 'highlight' | 'fix' | 'prevention'
+  'hints' | 'evidence' | 'explanation' | 'highlight' | 'prevention'
 > {
   readonly title: string;
   readonly attempt: string;
   readonly causeNumber: number;
   readonly causeTitle: string;
+  /** As commands for the workstation. */
+  readonly fix: readonly string[];
   readonly view: NonNullable<Cause['view']>;
   readonly chapter: Link;
   readonly source?: Link;

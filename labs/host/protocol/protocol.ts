@@ -16,8 +16,10 @@ import type {
   LookBackRequest,
   PastReply,
 } from './history.ts';
+import type { SolverProgress } from './solver-progress.ts';
 import type { StepResult } from './step-result.ts';
 import type { SceneReply } from './scene.ts';
+import type { Action } from '../../topology/action.ts';
 import type { Fault } from '../../topology/fault.ts';
 import type {
   ApiEndpoint,
@@ -163,22 +165,6 @@ export interface ReplayReport {
   readonly isUnmigrated?: true;
 }
 
-/** The solver's progress on a step: see solver.ts. */
-export interface SolverProgress {
-  /** Absent if no step is being solved. */
-  readonly step?: string;
-  /** Set if the solver stops at the step's starting state. */
-  readonly isSetup?: true;
-  /** The cluster has reached the step's starting state. */
-  readonly isStarted: boolean;
-  /** The lines of the solution that have yet to be run. */
-  readonly lines: readonly (string | Fault)[];
-  /** How many times each action has been tried. */
-  readonly tries: readonly (readonly [what: string, times: number])[];
-  /** The terminal that is running the solver's last command. */
-  readonly busy?: string;
-}
-
 /**
  * The state of a running lab, apart from its lesson. Replaying it on any host gives the same
  * `traceHash`.
@@ -230,7 +216,7 @@ export interface OpenRequest {
   /** The step to start at. Earlier steps are solved first. */
   readonly step?: string;
   /** Command lines to run first, unless there is a replay. */
-  readonly script?: readonly string[];
+  readonly script?: readonly Action[];
   /** A saved run to replay before the reader takes over. */
   readonly replay?: Replay;
   /** The initial speed. Defaults to 1. */

@@ -7,7 +7,7 @@ import {
 import { readPair } from '../../cluster/net/tls/files.ts';
 import { KUBELET_DROP_IN_PATH } from '../../shell/kubeadm/generate/kubelet.ts';
 import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
-import type { RepairAction } from './index.ts';
+import type { Action } from '../../topology/action.ts';
 import { restoreFileCommand } from './restore-file.ts';
 import { enabledUnits } from './services.ts';
 import { command, managedMachines, type RepairContext } from './repair-context.ts';
@@ -31,7 +31,7 @@ const readers: readonly [path: RegExp, unit: (found: RegExpExecArray) => string]
 ];
 
 /** Restores each host's baseline files that have been moved, deleted or edited. */
-export function* findFileActions(context: RepairContext): Generator<RepairAction> {
+export function* findFileActions(context: RepairContext): Generator<Action> {
   const hasJumped = context.cluster.kernel.calendar.skippedUs > 0;
   for (const machine of managedMachines(context)) {
     if (!machine.systemd.isBooted) continue;
@@ -67,7 +67,7 @@ function hasBrokenServingCert({ files }: Machine): boolean {
  * Moves systemd drop-ins to /root, since they override the original unit, unless the step needs
  * them.
  */
-function* findDropInActions(context: RepairContext, machine: Machine): Generator<RepairAction> {
+function* findDropInActions(context: RepairContext, machine: Machine): Generator<Action> {
   for (const unit of enabledUnits(context, machine)) {
     for (const { path } of machine.systemd.store.read(`${unit}.service`)?.sources.slice(1) ?? []) {
       if (path === KUBELET_DROP_IN_PATH) continue;

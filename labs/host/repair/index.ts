@@ -2,9 +2,8 @@
  * Repairs a lab, from whatever the reader has done to it back to a step's starting state.
  *
  * It compares the cluster with its original state and with the step's `starts`, and lists possible
- * actions, most urgent first. An action is a command line, or a button press for power, network
- * links and disks. The solver runs the first one and asks again, so nothing here keeps state, and
- * unforeseen damage at worst causes wasted attempts.
+ * actions, most urgent first. The solver plays the first one and asks again, so nothing here keeps
+ * state, and unforeseen damage at worst causes wasted attempts.
  *
  * The reader's own objects, keys and files are left alone. The exceptions are an object that the
  * lesson needs but that has the wrong spec (starts/specs.ts), and a Secret that can't be decrypted
@@ -17,7 +16,7 @@
  * Not repaired: deleted control plane objects, and data loss on a majority of etcd members.
  */
 import type { LabView } from '../../lessons/kit/definition/lesson.ts';
-import type { Fault } from '../../topology/fault.ts';
+import type { Action } from '../../topology/action.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findEncryptionActions } from './encryption.ts';
 import { findFileActions } from './files.ts';
@@ -37,19 +36,14 @@ import { findStalePodActions, needsApiFirst } from './static-pods.ts';
 
 export { withRemainingJumps } from './starts.ts';
 
-/** One repair action: a button to press, or a line to type into a host's terminal. */
-export type RepairAction =
-  | { readonly kind: 'press'; readonly fault: Fault }
-  | { readonly kind: 'type'; readonly terminal: string; readonly line: string };
-
 /** The command that is repeated until the cluster has settled. */
 export const WAIT_COMMAND = 'sleep 10';
 
 /**
  * Yields the possible next actions, most urgent first, or none if the starting state is reached.
  */
-export function* findRepairActions(context: RepairContext): Generator<RepairAction> {
-  const { starts, workstation, view } = context;
+export function* findRepairActions(context: RepairContext): Generator<Action> {
+  const { starts, view } = context;
   // Set up whatever needs a working cluster before applying the conditions that break it.
   const unmade = findFirstUnmet(context);
   const isMade = unmade === -1;
@@ -70,14 +64,12 @@ export function* findRepairActions(context: RepairContext): Generator<RepairActi
   const due = { ...context, starts: isMade ? starts : starts.slice(0, unmade + 1) };
   const startActions = [...findStartActions(due)];
   const awaitsNodes = context.isUnguided && startActions.length > 0 && !areNodesReporting(context);
-  if (!isOutage && (awaitsNodes || !isSettled(context)))
-    yield { kind: 'type', terminal: workstation, line: WAIT_COMMAND };
+  if (!isOutage && (awaitsNodes || !isSettled(context))) yield WAIT_COMMAND;
   yield* startActions;
   // Many checks read the snapshot taken when the last command ended. If the cluster has changed
   // since then, run one more command to get a current snapshot.
   const changesCluster = starts.some((start) => !('findProblem' in start));
-  if (changesCluster && !wasObserved(view))
-    yield { kind: 'type', terminal: workstation, line: 'sleep 1' };
+  if (changesCluster && !wasObserved(view)) yield 'sleep 1';
 }
 
 /** True if the cluster's state hasn't changed since the last command ended. */

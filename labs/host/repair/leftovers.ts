@@ -1,5 +1,6 @@
 import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 import { isRunCheck } from '../../lessons/kit/tasks/check.ts';
+import { checksOf } from '../../lessons/kit/tasks/declare.ts';
 import { findObjects, parseTarget } from '../../lessons/kit/tasks/kinds/object-target.ts';
 import type { RepairContext } from './repair-context.ts';
 
@@ -10,7 +11,7 @@ export function deleteLeftovers(lesson: Lesson, step: string, { view }: RepairCo
   const tasks = lesson.declared?.find(({ id }) => id === step)?.tasks ?? [];
   return tasks
     .filter(({ command = '' }) => CREATES.test(command))
-    .flatMap(({ check }) => check)
+    .flatMap(checksOf)
     .flatMap(
       (check) => (!isRunCheck(check) && check.target?.kind === 'object' && check.target) || [],
     )

@@ -2,7 +2,7 @@ import type { EtcdView } from '../../cluster/etcd/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
 import { etcdctlOn } from '../../topology/empty-host.ts';
 import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
-import type { RepairAction } from './index.ts';
+import type { Action } from '../../topology/action.ts';
 import { command, findProcess, managedMachines, type RepairContext } from './repair-context.ts';
 
 const DATA = '/var/lib/etcd/member';
@@ -17,7 +17,7 @@ export function viewMember(machine: Machine): EtcdView | undefined {
  * Replaces a member that was removed or lost its data. As in the etcd documentation, it's added
  * again and joins with an empty data directory.
  */
-export function* findMemberActions(context: RepairContext): Generator<RepairAction> {
+export function* findMemberActions(context: RepairContext): Generator<Action> {
   const { cluster } = context;
   const machines = [...cluster.machines.values()];
   const leaderHost = machines.find((machine) => viewMember(machine)?.role === 'leader');
@@ -34,7 +34,7 @@ export function* findMemberActions(context: RepairContext): Generator<RepairActi
     const isRight = entry?.peerURLs.includes(scheme + place) === true;
     const own = `${machine.name}=${scheme}${place}`;
     const hasData = machine.files.isDirectory(DATA);
-    const ask = (words: string): RepairAction =>
+    const ask = (words: string): Action =>
       command(
         context,
         unit ? cluster.machine(context.workstation) : leaderHost,

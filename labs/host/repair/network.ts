@@ -1,5 +1,5 @@
 import type { Host } from '../../cluster/kernel/index.ts';
-import type { RepairAction } from './index.ts';
+import type { Action } from '../../topology/action.ts';
 import { command, machinesToPowerOn, type RepairContext } from './repair-context.ts';
 
 const RENEW_PLUGIN = 'systemctl restart kubelet; sleep 10';
@@ -9,7 +9,7 @@ const RESTART_ADD_ON = 'pkill lab-cni; sleep 15';
  * Flushes iptables rules, removes netem delays and restores cut links. A missing CNI config is
  * recreated by restarting the kubelet or the network add-on.
  */
-export function* findNetworkActions(context: RepairContext): Generator<RepairAction> {
+export function* findNetworkActions(context: RepairContext): Generator<Action> {
   const machines = machinesToPowerOn(context);
   for (const machine of machines) {
     if (!machine.netns.filter.isOpen) yield command(context, machine, flushRulesCommand(machine));
@@ -21,7 +21,7 @@ export function* findNetworkActions(context: RepairContext): Generator<RepairAct
   for (const { from, to } of context.cluster.kernel.network.changedLinks()) {
     const hasOwnRules = [from, to].some(({ netem, netns }) => !netns.filter.isOpen || netem);
     if (hasOwnRules || isToBeCut(context, from, to)) continue;
-    yield { kind: 'press', fault: { kind: 'mend', from: from.name, to: to.name } };
+    yield { kind: 'mend', from: from.name, to: to.name };
   }
 }
 

@@ -4,7 +4,7 @@ import type { LabView } from '../../lessons/kit/definition/lesson.ts';
 import type { Start } from '../../lessons/kit/starts/starts.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { Baseline } from './baseline.ts';
-import type { RepairAction } from './index.ts';
+import type { Action } from '../../topology/action.ts';
 
 export interface RepairContext {
   readonly cluster: Cluster;
@@ -52,12 +52,12 @@ export function command(
   { cluster, workstation }: RepairContext,
   machine: Machine,
   line: string,
-): RepairAction {
-  if (machine.name === workstation) return { kind: 'type', terminal: workstation, line };
+): Action {
+  if (machine.name === workstation) return line;
   const isReached = answersSsh(cluster.machine(workstation), machine);
-  if (!isReached) return { kind: 'type', terminal: machine.name, line };
+  if (!isReached) return { machine: machine.name, command: line };
   const word = /[;|&<>'"\\$*(]/.test(line) ? quote(line) : line;
-  return { kind: 'type', terminal: workstation, line: `ssh ${machine.name} ${word}` };
+  return `ssh ${machine.name} ${word}`;
 }
 
 function answersSsh(workstation: Machine, machine: Machine): boolean {

@@ -1,7 +1,7 @@
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
 import { KUBELET_CONF } from '../../topology/empty-host.ts';
 import { manifestPath } from '../../topology/static-pods.ts';
-import type { RepairAction } from './index.ts';
+import type { Action } from '../../topology/action.ts';
 import {
   command,
   managedMachines,
@@ -14,20 +14,20 @@ import { viewKubelet } from './static-pods.ts';
 const WANTS = /^\/etc\/systemd\/system\/multi-user\.target\.wants\/(.+)\.service$/;
 
 /** Powers hosts on and repairs their disks. */
-export function* findPowerActions(context: RepairContext): Generator<RepairAction> {
+export function* findPowerActions(context: RepairContext): Generator<Action> {
   const machines = machinesToPowerOn(context);
   for (const { isOn, name: machine } of machines) {
-    if (!isOn) yield { kind: 'press', fault: { kind: 'power-on', machine } };
+    if (!isOn) yield { kind: 'power-on', machine };
   }
   const names = new Set(machines.map(({ name }) => name));
   for (const { name: machine, isOn, disk } of context.view.scene.machines) {
     if (!isOn || !disk || !names.has(machine)) continue;
-    yield { kind: 'press', fault: { kind: 'repair-disk', machine } };
+    yield { kind: 'repair-disk', machine };
   }
 }
 
 /** Resumes frozen processes, except jobs that were suspended in a terminal. */
-export function* findUnfreezeActions(context: RepairContext): Generator<RepairAction> {
+export function* findUnfreezeActions(context: RepairContext): Generator<Action> {
   for (const machine of machinesToPowerOn(context)) {
     const frozen = [...machine.processes.values()].filter(
       ({ state, streams }) => state === 'stopped' && !streams[0]?.terminal,
@@ -45,7 +45,7 @@ export function* findUnfreezeActions(context: RepairContext): Generator<RepairAc
 /**
  * Runs `kubeadm reset` on hosts where `init` or `join` failed halfway, so that it can be retried.
  */
-export function* findResetActions(context: RepairContext): Generator<RepairAction> {
+export function* findResetActions(context: RepairContext): Generator<Action> {
   for (const machine of managedMachines(context)) {
     if (machine.systemd.isBooted && context.baseline.isUnfinished(machine))
       yield command(context, machine, 'kubeadm reset -f');
@@ -53,7 +53,7 @@ export function* findResetActions(context: RepairContext): Generator<RepairActio
 }
 
 /** Starts enabled services that aren't running. */
-export function* findServiceActions(context: RepairContext): Generator<RepairAction> {
+export function* findServiceActions(context: RepairContext): Generator<Action> {
   for (const machine of managedMachines(context)) {
     if (!machine.systemd.isBooted) continue;
     for (const unit of enabledUnits(context, machine)) {

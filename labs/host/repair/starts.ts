@@ -2,10 +2,9 @@ import type { ControllerManagerView } from '../../cluster/controllers/kube-contr
 import { DAY } from '../../cluster/kernel/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
 import type { Start } from '../../lessons/kit/starts/starts.ts';
-import type { Fault } from '../../topology/fault.ts';
 import { manifestPath, disabledManifestPath } from '../../topology/static-pods.ts';
 import { viewMember } from './members.ts';
-import type { RepairAction } from './index.ts';
+import { isFault, type Action } from '../../topology/action.ts';
 import { command, findProcess, signalLine, type RepairContext } from './repair-context.ts';
 
 /** Starting conditions that can be set up only while the cluster is working. */
@@ -19,7 +18,7 @@ export function findFirstUnmet(context: RepairContext): number {
 }
 
 /** Yields the actions that take a healthy cluster to the step's starting state. */
-export function* findStartActions(context: RepairContext): Generator<RepairAction> {
+export function* findStartActions(context: RepairContext): Generator<Action> {
   for (const start of context.starts) {
     if (start.kind === 'left-alone' || start.kind === 'outage') continue;
     if (!isSatisfied(context, start)) yield actionToReach(context, start);
@@ -63,18 +62,17 @@ function isSatisfied(context: RepairContext, start: Start): boolean {
 function actionToReach(
   context: RepairContext,
   start: Exclude<Start, { kind: 'left-alone' | 'outage' }>,
-): RepairAction {
-  const { cluster, workstation } = context;
-  const on = (name: string, line: string): RepairAction =>
-    command(context, cluster.machine(name), line);
+): Action {
+  const { cluster } = context;
+  const on = (name: string, line: string): Action => command(context, cluster.machine(name), line);
   switch (start.kind) {
     case 'off':
-      return { kind: 'press', fault: { kind: 'power-off', machine: start.machine } };
+      return { kind: 'power-off', machine: start.machine };
     case 'cut':
-      return { kind: 'press', fault: { kind: 'cut', from: start.from, to: start.to } };
+      return { kind: 'cut', from: start.from, to: start.to };
     case 'jumped': {
       const days = start.days - daysJumped(context);
-      return { kind: 'press', fault: { kind: 'jump-calendar', days } };
+      return { kind: 'jump-calendar', days };
     }
     case 'stopped':
       return on(start.machine, `systemctl stop ${start.unit}`);
@@ -83,11 +81,11 @@ function actionToReach(
     case 'frozen':
       return on(start.machine, signalLine('STOP', start.program));
     case 'leads':
-      return { kind: 'type', terminal: workstation, line: leadLine(context, start) };
+      return leadLine(context, start);
     case 'key':
     case 'file':
     case 'seen':
-      return { kind: 'type', terminal: workstation, line: start.line };
+      return start.line;
   }
 }
 
@@ -99,14 +97,11 @@ function daysJumped({ cluster }: RepairContext): number {
  * Shortens the calendar jumps in a solution. If the reader has already jumped further than the
  * step's starting state requires, the extra days are subtracted.
  */
-export function withRemainingJumps(
-  context: RepairContext,
-  solution: readonly (string | Fault)[],
-): (string | Fault)[] {
+export function withRemainingJumps(context: RepairContext, solution: readonly Action[]): Action[] {
   const starts = context.starts.map((start) => (start.kind === 'jumped' ? start.days : 0));
   let surplus = Math.max(0, daysJumped(context) - Math.max(0, ...starts));
-  return solution.flatMap<string | Fault>((line) => {
-    if (typeof line === 'string' || line.kind !== 'jump-calendar') return [line];
+  return solution.flatMap<Action>((line) => {
+    if (!isFault(line) || line.kind !== 'jump-calendar') return [line];
     const days = line.days - surplus;
     surplus = Math.max(0, -days);
     return days > 0 ? [{ ...line, days }] : [];

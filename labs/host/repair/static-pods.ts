@@ -2,7 +2,7 @@
 import type { ContainerRuntime, KubeletView } from '../../cluster/kubelet/index.ts';
 import type { Machine } from '../../cluster/machine/index.ts';
 import { staticPodNames } from '../../topology/static-pods.ts';
-import type { RepairAction } from './index.ts';
+import type { Action } from '../../topology/action.ts';
 import { command, managedMachines, type RepairContext } from './repair-context.ts';
 
 const SOCKET_PATH = '/run/containerd/containerd.sock';
@@ -12,7 +12,7 @@ export function viewKubelet({ systemd }: Machine): KubeletView | undefined {
 }
 
 /** Stops the containers of removed or edited manifests, and has the kubelet start afresh. */
-export function* findStalePodActions(context: RepairContext): Generator<RepairAction> {
+export function* findStalePodActions(context: RepairContext): Generator<Action> {
   for (const machine of managedMachines(context)) {
     const view = viewKubelet(machine);
     if (!view?.awaitsApi) continue;

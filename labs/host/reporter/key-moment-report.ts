@@ -3,14 +3,13 @@ import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
 import type { LabView } from '../../lessons/kit/definition/lesson.ts';
 import type { StepText } from '../../lessons/kit/definition/steps.ts';
 import type { InsideQuery, Story } from '../../observers/inside/inside-shape.ts';
+import { parseWait } from '../../topology/action.ts';
 import type { KeepInsideRequest, KeptInside } from '../protocol/history.ts';
 import { findKeyTask } from '../protocol/key-task.ts';
 import type { Input } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 import { canShowPoint } from '../steps/point-times.ts';
 import type { Reporter } from './reporter.ts';
-
-const SLEEP = /^sleep (\d+)\r?$/;
 
 interface Context {
   readonly session: Session;
@@ -42,8 +41,7 @@ export class KeyMomentReport {
     this.#view = view;
     const { tasks = [] } = this.#step;
     this.#key = findKeyTask(tasks);
-    const last = tasks[this.#key]?.solution?.at(-1);
-    this.#waitUs = typeof last === 'string' ? Number(SLEEP.exec(last)?.[1] ?? 0) * SECOND : 0;
+    this.#waitUs = (parseWait(tasks[this.#key]?.solution?.at(-1)) ?? 0) * SECOND;
     this.#linesAfter = tasks.slice(this.#key + 1).flatMap(solutionOf).length;
     // It's too late for a task that has already ticked.
     this.#doneUs = this.#readDoneUs() ?? -1;
@@ -55,16 +53,14 @@ export class KeyMomentReport {
     this.#wasSolving = step === this.#step.id;
     this.#noteTick(this.#readDoneUs());
     if (!this.#isOpen) return;
-    this.#isOpen = this.#wasSolving
-      ? lines.length > this.#linesAfter
-      : input.type === 'type' && SLEEP.test(input.text);
+    this.#isOpen = this.#wasSolving ? lines.length > this.#linesAfter : isWait(input);
     this.#send(input.type === 'fault');
   }
 
   /** `noteAction` for a replay, which has no reports in between. It ends without an input. */
   noteReplayed(view: LabView, input: Input | undefined): void {
     this.#noteTick(this.#readDoneUs(view));
-    if (!this.#isOpen || (input?.type === 'type' && SLEEP.test(input.text))) return;
+    if (!this.#isOpen || isWait(input)) return;
     this.#isOpen = false;
     this.#send(input?.type === 'fault');
   }
@@ -109,4 +105,8 @@ export class KeyMomentReport {
       ...(view !== 'apiserver' && { story: tell({ view, hasServices }) }),
     });
   }
+}
+
+function isWait(input: Input | undefined): boolean {
+  return input?.type === 'type' && parseWait(input.text.trimEnd()) !== undefined;
 }

@@ -1,23 +1,26 @@
-import { findLoadedModule } from '../../cluster/kernel/index.ts';
+import { findLoadedModule, type HostTask } from '../../cluster/kernel/index.ts';
 import { findFault } from '../../lessons/kit/definition/check-lesson.ts';
 import { observeApiEndpoints } from '../../observers/api-endpoints.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { Gateway } from '../../topology/gateway.ts';
 import { machinesOf } from '../../topology/spec.ts';
 import { injectFault } from '../inject-fault.ts';
+import { finishCluster } from '../player/hidden.ts';
+import { Player } from '../player/index.ts';
 import type { ApiEndpoint } from '../protocol/protocol.ts';
 import { Baseline } from '../repair/baseline.ts';
 import type { Session } from '../session.ts';
 import type { Solver } from '../steps/solver.ts';
 
 /**
- * The ways to act on a lab other than its terminals: faults, external clients and the solver. None
- * of them is needed during boot, so this class loads with the toolbox and doesn't delay the first
- * prompt.
+ * The ways to act on a lab other than its terminals: faults, external clients, the player and the
+ * solver. None of them is needed during boot, so this class loads with the toolbox and doesn't
+ * delay the first prompt.
  */
 export class Controls {
   readonly gateway: Gateway;
   readonly baseline: Baseline;
+  readonly player: Player;
   readonly #session: Session;
   #solver: Solver | undefined;
 
@@ -29,7 +32,12 @@ export class Controls {
     const [workstation] = machinesOf(cluster.topology, 'workstation');
     this.gateway = new Gateway(() => workstation && cluster.machine(workstation.name));
     this.baseline = new Baseline(cluster);
+    this.player = new Player(session);
     this.#session = session;
+  }
+
+  finishCluster(between?: () => void): HostTask {
+    return finishCluster(this.#session.cluster, between);
   }
 
   /** Undefined until its module has loaded: see `loadSolver`. */

@@ -37,7 +37,10 @@ export function handleFileRequest(
 }
 
 /** Applies a recorded save. Like an editor, it syncs the file so that it survives a power cut. */
-export function writeFile(machine: Machine | undefined, { path, text }: WriteFileInput): void {
+export function writeFile(
+  machine: Machine | undefined,
+  { path, text }: Pick<WriteFileInput, 'path' | 'text'>,
+): void {
   if (!machine?.isOn) return;
   machine.files.makeDirectory(parentPath(path), true);
   if (machine.files.write(path, text) === undefined) machine.disk.syncNow(path);

@@ -233,11 +233,11 @@ export class Pacer {
   }
 
   #updateWait(): void {
-    const { cluster, incident, isSolving, nowUs, solverPause } = this.#session;
+    const { cluster, incident, isSolving, nowUs, player } = this.#session;
     const check = incident?.check.process;
     const mayWait = this.#speed > 0 && !this.isAsleep && nowUs - this.#seenUs < FAST_FORWARD_MAX_US;
     const found = mayWait
-      ? (waitForCheck(check) ?? waitForPause(solverPause, nowUs) ?? findWait(cluster))
+      ? (waitForCheck(check) ?? waitForPause(player.pause, nowUs) ?? findWait(cluster))
       : undefined;
     const hasOutsideProgram = this.outsidePrograms.isActive();
     const isWaiting = found !== undefined || hasOutsideProgram || (mayWait && isSolving);

@@ -4,7 +4,6 @@ import { TrafficRecorder } from '../../observers/requests/recorder.ts';
 import { Controls } from './controls.ts';
 import { handleFileRequest } from './file-access.ts';
 import { Pacer, type HostClock } from './pacer.ts';
-import { scriptTask } from '../steps/play-script.ts';
 import { loadSolver, stepsBeforeTask } from '../steps/play-step.ts';
 import { findSetupInputs } from '../protocol/setup-mark.ts';
 import type {
@@ -22,6 +21,7 @@ import type { KeepInsideRequest } from '../protocol/history.ts';
 import type { LogRequest } from '../protocol/logs.ts';
 import { replayTask } from '../replay.ts';
 import type { Reporter } from '../reporter/reporter.ts';
+import { playTask } from '../player/play-task.ts';
 import type { Session } from '../session.ts';
 import { BackOffs } from '../waits/back-offs.ts';
 import { isAnythingPending } from '../waits/pending.ts';
@@ -69,9 +69,12 @@ export class RunningLab {
 
   /** Runs the replay, script or earlier steps that the open request asks for. */
   *prepare({ passed = [], replay, script, step }: OpenRequest): HostTask {
+    const { session } = this.#context;
     if (replay) yield* this.restore(replay, passed);
-    else if (script) yield* this.#setUp(scriptTask, script);
-    else if (step !== undefined) yield* this.#setUp(stepsBeforeTask, step);
+    else if (script) yield* this.#setUp((between) => playTask(session, script, { between }));
+    else if (step !== undefined) {
+      yield* this.#setUp((between) => stepsBeforeTask(session, step, between));
+    }
   }
 
   /** Starts the clock. */
@@ -290,15 +293,10 @@ export class RunningLab {
   }
 
   /** Runs a script or the steps before a given one, and reports progress. */
-  *#setUp<T>(
-    task: (session: Session, goal: T, between: (share: number) => void) => HostTask,
-    goal: T,
-  ): HostTask {
+  *#setUp(task: (between: (share: number) => void) => HostTask): HostTask {
     const { reply, reporter, session } = this.#context;
     reply({ type: 'boot', state: 'preparing' });
-    yield* task(session, goal, (share) =>
-      reporter.reportReplay(session.nowUs / Math.max(share, 0.01)),
-    );
+    yield* task((share) => reporter.reportReplay(session.nowUs / Math.max(share, 0.01)));
   }
 
   /** Loads the request log's code on first use, since most readers never open that pane. */

@@ -1,20 +1,13 @@
-import { MILLISECOND, SECOND } from '../../cluster/kernel/index.ts';
-import type { Fault, SolverProgress, StepResult } from '../protocol/protocol.ts';
-import type { Session } from '../session.ts';
-import {
-  findRepairActions,
-  WAIT_COMMAND,
-  withRemainingJumps,
-  type RepairAction,
-} from '../repair/index.ts';
-import { deleteLeftovers } from '../repair/leftovers.ts';
-import { exitKeysOf } from './exit-keys.ts';
-import { formatSetupMark } from '../protocol/setup-mark.ts';
-import { disconnectKeysOf } from '../protocol/ssh.ts';
+import { commandOf, type Action } from '../../topology/action.ts';
 import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
+import type { StepText } from '../../lessons/kit/definition/steps.ts';
+import type { StepResult } from '../protocol/protocol.ts';
+import { formatSetupMark } from '../protocol/setup-mark.ts';
+import type { SolverProgress } from '../protocol/solver-progress.ts';
+import { findRepairActions, WAIT_COMMAND, withRemainingJumps } from '../repair/index.ts';
+import { deleteLeftovers } from '../repair/leftovers.ts';
+import type { Session } from '../session.ts';
 
-/** The polling interval while waiting for a prompt, in virtual time. */
-const POLL_US = 250 * MILLISECOND;
 /** How many times a repair action is tried before moving on to the next one. */
 const TRIES = 3;
 /** How many times the solver waits ten seconds for the cluster to settle before it moves on. */
@@ -23,22 +16,11 @@ const WAITS = 24;
 const RETRIES_MAX = 12;
 /** The most waits if the step still lacks something after the repair. */
 const SETUP_WAITS_MAX = 6;
-const SLEEP = /^sleep (\d+)$/;
-/** A `sleep` at either end of a line can't be inside quotes or a loop. */
-const BESIDE_OUTER_SLEEP = /(?<=^sleep \d+); |(?:;| &&|(?<= &)) (?=sleep \d+$)/;
-
-/** A `sleep` of a solution, which the solver sits out instead of typing it. */
-export interface Pause {
-  readonly fromUs: number;
-  readonly untilUs: number;
-}
+const CHECK_WAIT_COMMAND = 'sleep 5';
 
 /**
- * Solves a step: repairs the cluster to the step's starting state, then types the solution into the
- * lesson's first terminal, one line per prompt. A setup is the repair alone.
- *
- * Its actions are ordinary inputs, so they're recorded and replayed. It acts only when a command
- * ends or at fixed virtual times, so the run doesn't depend on the host's speed.
+ * Solves a step: repairs the cluster to the step's starting state, then plays the solution. A setup
+ * is the repair alone. It only decides on the next action, and leaves the rest to the player.
  */
 export class Solver {
   readonly #session: Session;
@@ -50,19 +32,13 @@ export class Solver {
   #prepared: { step: string; mark: string } | undefined;
   /** The cluster has reached the step's starting state. */
   #isStarted = false;
-  #lines: (string | Fault)[] = [];
-  /** Attempt counts for each action, and for exiting each program. */
+  #lines: Action[] = [];
+  /** The player has one of `#lines`. Another host would work out any other action again. */
+  #isPlayingLine = false;
   #tries = new Map<string, number>();
-  /** The terminal that is running the solver's last command. */
-  #busy: string | undefined;
-  #isArmed = false;
-  #isPolling = false;
   #unsolved: string | undefined;
-  #pause: Pause | undefined;
-  /** What is left of a line that was split at its `sleep`. */
-  #rest: Extract<RepairAction, { kind: 'type' }>[] = [];
-  /** Set by a host whose reader is watching the terminal, where a `sleep` would be noise. */
-  skipsSleeps = false;
+  /** Set by a host whose reader is watching the terminal. */
+  hidesWaits = false;
 
   constructor(session: Session) {
     this.#session = session;
@@ -74,10 +50,6 @@ export class Solver {
 
   get isSettingUp(): boolean {
     return this.isActive && this.#isSetup;
-  }
-
-  get pause(): Pause | undefined {
-    return this.#pause && this.#session.nowUs < this.#pause.untilUs ? this.#pause : undefined;
   }
 
   /** The step that the solver gave up on. Cleared when the next command ends. */
@@ -99,38 +71,32 @@ export class Solver {
   }
 
   get solving(): SolverProgress {
-    const leftUs = this.#isStarted && this.pause ? this.pause.untilUs - this.#session.nowUs : 0;
-    const rest = this.#isStarted ? this.#rest.map(({ line }) => line) : [];
+    const { player } = this.#session;
+    const busy = this.isActive ? player.busyTerminal : undefined;
     return {
-      // The host that resumes has to wait for the rest of a pause.
-      lines: [
-        ...(leftUs > 0 ? [`sleep ${Math.ceil(leftUs / SECOND)}`] : []),
-        ...rest,
-        ...this.#lines,
-      ],
+      lines: [...(this.#isPlayingLine ? player.remaining : []), ...this.#lines],
       tries: [...this.#tries],
       isStarted: this.#isStarted,
       ...(this.#step !== undefined && { step: this.#step }),
       ...(this.isSettingUp && { isSetup: true }),
-      ...(this.#busy !== undefined && { busy: this.#busy }),
+      ...(busy !== undefined && { busy }),
     };
   }
 
   /** Continues from the solver state of another host. */
   resume({ lines, tries, isSetup, isStarted, step, busy }: SolverProgress): void {
-    this.skipsSleeps = true;
+    this.hidesWaits = true;
     this.#isSetup = isSetup === true;
     this.#isStarted = isStarted;
     this.#lines = [...lines];
     this.#tries = new Map(tries);
     this.#step = step;
-    this.#busy = busy;
-    this.#arm();
+    if (this.isActive) this.#session.player.resume(busy, () => this.#continue());
   }
 
   solve(step: string, isSetup = false): void {
-    const words = this.#session.lesson.words.steps.find(({ id }) => id === step);
-    if (words === undefined || (step === this.#step && isSetup === this.#isSetup)) return;
+    const text = this.#findText(step);
+    if (text === undefined || (step === this.#step && isSetup === this.#isSetup)) return;
     if (this.isActive) {
       this.#next = [step, isSetup];
       return;
@@ -141,122 +107,85 @@ export class Solver {
     this.#isStarted = false;
     this.#lines = isSetup
       ? [formatSetupMark({ step, isEnd: false })]
-      : withRemainingJumps(this.#session.repairContextOf(step), words.solution);
+      : withRemainingJumps(this.#session.repairContextOf(step), text.solution);
     this.#tries = new Map();
-    this.#poll();
+    this.#session.cluster.kernel.afterStall(() => this.#continue());
   }
 
-  /** Call when a command ends. The next one is typed once the prompt is back. */
-  onCommandEnd(): void {
+  handleCommandEnd(): void {
     this.#unsolved = undefined;
-    if (this.isActive) this.#session.cluster.kernel.whenSettled(() => this.#poll());
   }
 
-  #poll(): void {
-    // Guard against re-entry: a typed command can finish at once and trigger another poll.
-    if (this.#isPolling) return;
-    this.#isPolling = true;
-    this.#keepActing(true);
-  }
-
-  /**
-   * Takes actions until one has to wait. The loop is suspended while the kernel loads a module,
-   * because each action must see the full effect of the previous one.
-   */
-  #keepActing(canAct: boolean): void {
-    const { kernel } = this.#session.cluster;
-    while (canAct && this.isActive && !kernel.isStalled) canAct = this.#act();
-    if (kernel.isStalled) return kernel.afterStall(() => this.#keepActing(canAct));
-    this.#isPolling = false;
-    this.#arm();
-  }
-
-  /** Schedules the next poll, because a prompt can return without a command ending. */
-  #arm(): void {
-    if (this.#isArmed || !this.isActive) return;
-    this.#isArmed = true;
-    const { kernel } = this.#session.cluster;
-    kernel.after(POLL_US - (kernel.nowUs % POLL_US), () =>
-      kernel.whenSettled(() => {
-        this.#isArmed = false;
-        this.#poll();
-      }),
-    );
-  }
-
-  /** Takes one action. Returns false if it has to wait. */
-  #act(): boolean {
-    const { firstTerminal } = this.#session.lesson.words;
-    if (this.pause) return false;
-    if (this.#busy !== undefined) {
-      if (!this.#session.isAtPrompt(this.#busy)) return false;
-      this.#busy = undefined;
-      return true;
-    }
-    if (this.#rest[0] !== undefined) return this.#perform(this.#rest[0]);
+  /** Plays the next action, or stops. */
+  #continue(): void {
+    const step = this.#step!;
+    this.#isPlayingLine = false;
     const isMarkDue = this.#isSetup && this.#lines.length > 0;
-    if (!this.#isStarted && !isMarkDue) return this.#repair(this.#step!);
-    const line = this.#lines[0];
-    if (line === undefined) {
-      return this.#isSetup ? this.#endSetup(this.#step!) : this.#end(this.#step!);
-    }
-    const action: RepairAction =
-      typeof line === 'string'
-        ? { kind: 'type', terminal: firstTerminal, line }
-        : { kind: 'press', fault: line };
-    if (!this.#perform(action)) return false;
-    this.#lines.shift();
-    return true;
+    if (!this.#isStarted && !isMarkDue) return this.#repair(step);
+    const line = this.#lines.shift();
+    if (line === undefined) return this.#isSetup ? this.#endSetup(step) : this.#end(step);
+    this.#isPlayingLine = true;
+    this.#play(line);
   }
 
-  #repair(step: string): boolean {
-    const action = this.#findAction(step);
-    if (action !== undefined) return this.#perform(action);
+  #play(action: Action, onEnd = (): void => this.#continue()): void {
+    const { lesson, player } = this.#session;
+    // A lab with its own checks may look for the `sleep` among the commands.
+    const hidesWaits = this.hidesWaits && !this.#isSetup && lesson.declared !== undefined;
+    player.play(action, { hidesWaits, onEnd });
+  }
+
+  /** Plays the first repair action that hasn't used up its attempts. */
+  #repair(step: string): void {
     const session = this.#session;
+    for (const action of findRepairActions(session.repairContextOf(step))) {
+      const key = JSON.stringify(action);
+      if ((this.#tries.get(key) ?? 0) >= (action === WAIT_COMMAND ? WAITS : TRIES)) continue;
+      this.#count(key);
+      return this.#play(action);
+    }
+
     this.#isStarted = true;
     if (this.#isSetup) {
       this.#lines = deleteLeftovers(session.lesson, step, session.repairContextOf(step));
     }
-    return true;
+    this.#continue();
   }
 
   /**
    * Finishes the step. A cluster that was broken for a long time recovers slowly, so if the check
    * still fails, this waits, then repeats the failed lines and the last line.
    */
-  #end(step: string): boolean {
-    const { solution } = this.#session.lesson.words.steps.find(({ id }) => id === step)!;
-    const lines = solution.filter((line) => typeof line === 'string');
+  #end(step: string): void {
+    const lines = this.#findText(step)!.solution.filter((line) => commandOf(line) !== undefined);
     const lastLine = lines.pop();
     const isDone = this.#session.isDone(step);
-    if (lastLine !== undefined && !isDone && this.#count(step) <= RETRIES_MAX)
-      this.#lines = [
-        WAIT_COMMAND,
-        ...(this.#findOpenLines(step) ?? [
-          ...lines.filter((line) => this.#hasFailed(line)),
-          lastLine,
-        ]),
-      ];
-    else this.#stop(isDone);
-    return true;
+    if (lastLine === undefined || isDone || this.#count(step) > RETRIES_MAX) {
+      return this.#stop(isDone);
+    }
+
+    // A shell expectation is run only after the last command, so its result is still to come.
+    const hasShellCheck = this.#session.lesson.expectations?.some((one) => 'run' in one);
+    if (hasShellCheck && this.#tries.get(step) === 1) return this.#play(CHECK_WAIT_COMMAND);
+
+    const failed = lines.filter((line) => this.#hasFailed(line));
+    this.#lines = [WAIT_COMMAND, ...(this.#findOpenLines(step) ?? [...failed, lastLine])];
+    this.#continue();
   }
 
   /** The repair's last action, such as moving a manifest, may take a while to have its effect. */
-  #endSetup(step: string): boolean {
+  #endSetup(step: string): void {
     const { lesson } = this.#session;
     const { view } = this.#session.repairContextOf(step);
     // Judge the step as a new attempt would be, without the reader's earlier one.
-    const isReady = lesson.needsSetup?.[step]?.({ ...view, progress: new Map() }) !== true;
-    if (!isReady) {
-      if (this.#count(step) <= SETUP_WAITS_MAX) this.#lines = [WAIT_COMMAND];
-      else this.#stop(false);
-      return true;
+    if (lesson.needsSetup?.[step]?.({ ...view, progress: new Map() }) === true) {
+      return this.#count(step) <= SETUP_WAITS_MAX ? this.#play(WAIT_COMMAND) : this.#stop(false);
     }
-    if (!this.#freeTerminal(lesson.words.firstTerminal)) return false;
-    this.#type(lesson.words.firstTerminal, `${formatSetupMark({ step, isEnd: true })}\r`);
-    this.#prepared = { step, mark: this.#markOf(step) };
-    this.#stop(true);
-    return true;
+
+    this.#play(formatSetupMark({ step, isEnd: true }), () => {
+      this.#prepared = { step, mark: this.#markOf(step) };
+      this.#stop(true);
+    });
   }
 
   #stop(hasSucceeded: boolean): void {
@@ -266,95 +195,23 @@ export class Solver {
   }
 
   /** For a step with declared tasks, which count only in order: the lines that are still needed. */
-  #findOpenLines(step: string): (string | Fault)[] | undefined {
-    const { declared, isWaiting, tasksDone, words } = this.#session.lesson;
+  #findOpenLines(step: string): Action[] | undefined {
+    const { declared, isWaiting, tasksDone } = this.#session.lesson;
     if (declared === undefined) return undefined;
     const { view } = this.#session.repairContextOf(step);
-    const open = words.steps.find(({ id }) => id === step)!.tasks!.slice(tasksDone![step]!(view));
-    const lines = open.flatMap(solutionOf);
-    const startsWithWait = typeof lines[0] === 'string' && lines[0].startsWith('sleep ');
+    const lines = this.#findText(step)!.tasks!.slice(tasksDone![step]!(view)).flatMap(solutionOf);
+    const startsWithWait = lines[0] !== undefined && commandOf(lines[0])?.startsWith('sleep ');
     return isWaiting![step]!(view) && !startsWithWait ? [] : lines;
   }
 
-  /** True if the line failed the last time it was run. */
-  #hasFailed(typed: string): boolean {
-    const last = this.#session.commands.findLast(({ line }) => line === typed);
+  #findText(step: string): StepText | undefined {
+    return this.#session.lesson.words.steps.find(({ id }) => id === step);
+  }
+
+  /** True if the command failed the last time it was run. */
+  #hasFailed(action: Action): boolean {
+    const last = this.#session.commands.findLast(({ line }) => line === commandOf(action));
     return last !== undefined && last.code !== 0;
-  }
-
-  /** The first repair action that hasn't used up its attempts. */
-  #findAction(step: string): RepairAction | undefined {
-    for (const action of findRepairActions(this.#session.repairContextOf(step))) {
-      const key = JSON.stringify(action);
-      const tries = this.#tries.get(key) ?? 0;
-      const isWait = action.kind === 'type' && action.line === WAIT_COMMAND;
-      if (tries >= (isWait ? WAITS : TRIES)) continue;
-      return action;
-    }
-    return undefined;
-  }
-
-  /** Returns false if the terminal isn't at a prompt yet. */
-  #perform(action: RepairAction): boolean {
-    if (action.kind === 'press') {
-      this.#count(JSON.stringify(action));
-      this.#session.input({ type: 'fault', fault: action.fault });
-      return true;
-    }
-    const { terminal } = action;
-    if (!this.#freeTerminal(terminal)) return false;
-    const [line = '', ...rest] = this.#canPause
-      ? action.line.split(BESIDE_OUTER_SLEEP)
-      : [action.line];
-    if (action === this.#rest[0]) this.#rest.shift();
-    else {
-      this.#count(JSON.stringify(action));
-      this.#rest = rest.map((part) => ({ ...action, line: part }));
-    }
-    if (this.#maybePause(line)) return true;
-    this.#type(terminal, `${line.replaceAll('\n', '\r')}\r`);
-    this.#busy = terminal;
-    return true;
-  }
-
-  /** A lab with its own checks may look for the `sleep` among the commands. */
-  get #canPause(): boolean {
-    return this.skipsSleeps && !this.#isSetup && this.#session.lesson.declared !== undefined;
-  }
-
-  #maybePause(line: string): boolean {
-    const { nowUs: fromUs } = this.#session;
-    const seconds = SLEEP.exec(line)?.[1];
-    if (!seconds || !this.#canPause) return false;
-    // It ends on a poll, so that the next line follows at once.
-    const untilUs = Math.ceil((fromUs + Number(seconds) * SECOND) / POLL_US) * POLL_US;
-    this.#pause = { fromUs, untilUs };
-    return true;
-  }
-
-  /**
-   * Tries to exit the terminal's foreground program. Returns true once there is an empty prompt.
-   */
-  #freeTerminal(terminal: string): boolean {
-    const session = this.#session;
-    if (session.isAtPrompt(terminal)) {
-      // Ctrl-C discards half-typed input, which would otherwise become part of the command.
-      if (session.isHalfTyped(terminal)) this.#type(terminal, '\u0003');
-      return true;
-    }
-    if (session.cluster.machine(terminal).systemd.isBooted !== true) return false;
-    const freeze = session.observeSsh()[terminal]?.freeze;
-    if (freeze) {
-      this.#type(terminal, disconnectKeysOf(freeze));
-      return false;
-    }
-    const program = session.foreground(terminal) ?? 'bash';
-    this.#type(terminal, exitKeysOf(program, this.#count(`${terminal}: ${program}`)));
-    return false;
-  }
-
-  #type(terminal: string, text: string): void {
-    this.#session.input({ type: 'type', terminal, text });
   }
 
   #count(key: string): number {

@@ -9,7 +9,7 @@ import { MINUTE, SECOND, type Process } from '../../cluster/kernel/index.ts';
 import type { LoopView } from '../../shell/bash/compound.ts';
 import type { SshView } from '../../shell/ssh/ssh.ts';
 import type { Cluster } from '../../topology/cluster.ts';
-import type { Pause } from '../steps/solver.ts';
+import type { Pause } from '../player/index.ts';
 import { classifyCommand, programOf, TIMEOUT_RULE, type WaitRule } from './commands.ts';
 
 /** Just over a Deployment's default progress deadline. A longer wait probably never ends. */
@@ -40,7 +40,7 @@ export function waitForCheck(check: Process | undefined): Wait | undefined {
   return check && { ...TIMEOUT_RULE, graceUs: 0, process: check, isSureToEnd: true };
 }
 
-/** Treats the solver's pause as the `sleep` that it stands for. */
+/** Treats the player's pause as the `sleep` that it stands for. */
 export function waitForPause(pause: Pause | undefined, nowUs: number): Wait | undefined {
   if (pause === undefined) return undefined;
   const { fromUs, untilUs } = pause;

@@ -1,9 +1,10 @@
 // A lab's steps.ts declares each task together with its check. A page needs only the text, so the
 // browser's bundle gets that as plain data, and the checks stay in the lab's worker.
 import { createRequire } from 'node:module';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
+import { teamAlias } from '../team-alias.mjs';
 
-const STEPS = /\/labs\/lessons\/(?!landing\/|playground\/)[^/]+\/steps\.ts$/;
+const COURSE_STEPS = /\/labs\/lessons\/(?!landing\/|playground\/)[^/]+\/steps\.ts$/;
 
 export function lessonText(): Plugin {
   return {
@@ -12,7 +13,7 @@ export function lessonText(): Plugin {
     enforce: 'pre',
     applyToEnvironment: ({ name }) => name === 'client',
     load: {
-      filter: { id: STEPS },
+      filter: { id: [COURSE_STEPS, `${normalizePath(teamAlias['#team'])}/labs/*/steps.ts`] },
       handler(id) {
         const { designs, words } = createRequire(import.meta.url)(id) as Record<string, unknown>;
         return Object.entries({ words, designs })

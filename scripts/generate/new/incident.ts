@@ -1,6 +1,6 @@
 // An incident from a post-mortem. It works as it is, so replace one part at a time and run
 // `npm run test:lab -- incident/team/%NAME%` as you go. docs/incidents.md explains each field.
-import { holds, stackedTopology, type Incident } from '#course/incident';
+import { holds, none, stackedTopology, type Incident } from '#course/incident';
 
 export const incident: Incident = {
   // The title and the file's name are public, so describe the symptom and not the cause.
@@ -8,7 +8,7 @@ export const incident: Incident = {
   // What the on-call engineer was told. State every requirement that the check enforces.
   ticket:
     '`checkout` has had no running pods since this morning’s cleanup.' +
-    '\n\nGet two replicas running again, with their settings.',
+    '\n\nGet two replicas running again, with their settings, and leave no node cordoned.',
   difficulty: 'easy',
   components: ['workloads'],
   // The pages to do first. Readers see these up front. Your own look like 'team/our-cluster'.
@@ -17,7 +17,7 @@ export const incident: Incident = {
   topology: stackedTopology(1, 2),
   // Keeps the cluster's versions and behavior when you upgrade. Without it, you get generation 1.
   clusterGeneration: 9,
-  // The healthy system before the incident. Each line runs on the workstation.
+  // The healthy system before the incident. A line runs on the workstation.
   setup: [
     'echo CURRENCY=EUR > checkout.env',
     'kubectl create configmap checkout --from-env-file=checkout.env',
@@ -30,6 +30,10 @@ export const incident: Incident = {
     {
       run: holds('deployment checkout', '.status.availableReplicas >= 2'),
       otherwise: 'Deployment `checkout` has fewer than two available replicas.',
+    },
+    {
+      asserts: [none('node', { isCordoned: true })],
+      otherwise: 'A node is cordoned.',
     },
   ],
   // Fixes that make the symptom go away but do harm. `when` exits with 0 if one was used.
@@ -46,7 +50,7 @@ export const incident: Incident = {
     {
       id: 'configmap-deleted',
       title: 'A cleanup deleted a ConfigMap that was in use',
-      // The post-mortem's timeline, as commands. Readers see the notes only in the debrief.
+      // The post-mortem's timeline, as actions. Readers see the notes only in the debrief.
       inject: [
         { run: 'kubectl delete configmap checkout', note: 'A cleanup deletes the ConfigMap.' },
         { run: 'sleep 30' },

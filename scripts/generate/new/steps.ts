@@ -1,7 +1,7 @@
-// The lab's text. The page loads it before the simulator, so it must import only this type.
-import type { LessonText } from '#course/lab';
+// The lab's steps, written as the course's own are. docs/authoring.md explains the notation.
+import { component, declareLab, facts, look, some, stopped } from '#course/lab';
 
-export const words: LessonText = {
+export const lab = declareLab({
   title: '%TITLE%',
   summary: 'Stop a worker’s kubelet, see how the cluster reacts, then start it again.',
   minutes: 5,
@@ -13,35 +13,72 @@ export const words: LessonText = {
       // Used in the step's URL (#step-silent), so don't change it after publishing.
       id: 'silent',
       title: 'Stop a kubelet',
-      // The diagram's view: 'architecture', 'workloads' or 'network'.
-      view: 'architecture',
       // A host, a component, both, or an object such as 'Deployment/shop'.
       highlight: ['worker-1/kubelet'],
-      text: 'Stop the kubelet on `worker-1` and wait until the node is `NotReady`.',
+      // They count in order. *Solve this step* plays each one's `solution`, or else its `command`.
+      tasks: [
+        {
+          id: 'stop',
+          text: 'Stop the kubelet on `worker-1`.',
+          hint: 'It’s a systemd unit, so use `ssh` and `systemctl`.',
+          command: 'ssh worker-1 systemctl stop kubelet',
+          check: component('kubelet', 'stopped', 'worker-1'),
+        },
+        {
+          id: 'wait',
+          text: 'Wait until the node is `NotReady`.',
+          hint: 'That takes almost a minute, and you can skip ahead.',
+          waitSeconds: 60,
+          solution: ['sleep 60'],
+          check: {
+            asserts: [some('node', { name: 'worker-1', isReady: false })],
+            otherwise: 'The API still lists `worker-1` as `Ready`.',
+          },
+        },
+        {
+          id: 'look',
+          text: 'List the nodes.',
+          hint: 'Use `kubectl get`.',
+          command: 'kubectl get nodes',
+          // Any command that shows the node's status counts, such as `kubectl describe`.
+          check: look('nodes/worker-1', facts.nodeStatus),
+        },
+      ],
       // Shown after “Done:”.
       done: 'the node is `NotReady`.',
-      // Three hints: a nudge, the approach, then the exact command.
-      hints: [
-        'The kubelet runs as a systemd service on the node.',
-        'Connect with `ssh worker-1` and use `systemctl` to stop the service.',
-        'Run `ssh worker-1 systemctl stop kubelet`, wait a minute, then `kubectl get nodes`.',
-      ],
-      // Typed line by line when a reader clicks *Solve this step*.
-      solution: ['ssh worker-1 systemctl stop kubelet; sleep 60', 'kubectl get nodes'],
     },
     {
       id: 'back',
       title: 'Start it again',
-      view: 'architecture',
       highlight: ['worker-1/kubelet'],
-      text: 'Start the kubelet, then list the nodes.',
-      done: 'all nodes are `Ready`.',
-      hints: [
-        'Use `systemctl` again, this time to start the service.',
-        'Give the kubelet a few seconds to report in.',
-        'Run `ssh worker-1 systemctl start kubelet`, then `kubectl get nodes`.',
+      // A step starts from a healthy cluster, apart from what's listed here.
+      starts: [stopped('worker-1', 'kubelet')],
+      after: ['silent'],
+      tasks: [
+        {
+          id: 'start',
+          text: 'Start the kubelet.',
+          hint: 'Use `systemctl` again.',
+          command: 'ssh worker-1 systemctl start kubelet',
+          check: component('kubelet', 'running', 'worker-1'),
+        },
+        {
+          id: 'ready',
+          text: 'Wait until all nodes are `Ready`.',
+          hint: 'Give the kubelet a few seconds to report in.',
+          waitSeconds: 20,
+          solution: ['sleep 20'],
+          // A check can also be a command that has to exit with 0.
+          check: {
+            run: 'kubectl wait --for=condition=Ready nodes --all --timeout=0',
+            otherwise: 'A node isn’t `Ready` yet.',
+          },
+        },
       ],
-      solution: ['ssh worker-1 systemctl start kubelet; sleep 20', 'kubectl get nodes'],
+      done: 'all nodes are `Ready`.',
     },
   ],
-};
+});
+
+// The page loads only this, the lab's text.
+export const { words } = lab;

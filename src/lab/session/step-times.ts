@@ -1,5 +1,6 @@
 /* Where a step is in the run's history. */
 import { findKeyTask } from '../../../labs/host/protocol/key-task.ts';
+import { parseWait } from '../../../labs/topology/action.ts';
 import type { RecordedInput, StepResult } from '../../../labs/host/protocol/protocol.ts';
 import { parseSetupMark } from '../../../labs/host/protocol/setup-mark.ts';
 import type { ChecklistTask, StepText } from '../../../labs/lessons/kit/definition/steps.ts';
@@ -52,13 +53,12 @@ function findWaitEnd(
   doneUs: number,
   inputs: readonly RecordedInput[],
 ): number {
-  const last = solution?.at(-1);
-  const seconds = typeof last === 'string' && /^sleep (\d+)$/.exec(last)?.[1];
+  const seconds = parseWait(solution?.at(-1));
   if (!seconds) return doneUs;
   const actions = inputs.filter(
     ({ input }) => input.type === 'fault' || (input.type === 'type' && input.text.includes('\r')),
   );
-  const waitUs = Number(seconds) * 1_000_000;
+  const waitUs = seconds * 1_000_000;
   // A state is dated a microsecond before the input at which it's noticed.
   const sleep = actions.find(
     ({ atUs, input }) =>

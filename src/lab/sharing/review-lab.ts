@@ -1,4 +1,5 @@
 import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts';
+import { commandOf } from '../../../labs/topology/action.ts';
 import type { RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { formatSetupMark } from '../../../labs/host/protocol/setup-mark.ts';
 import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
@@ -27,9 +28,7 @@ function listCourseLines({ steps }: LessonText): Set<string> {
       formatSetupMark({ step: id, isEnd: true }),
     ]),
   ];
-  const lines = commands.flatMap((command) =>
-    typeof command === 'string' ? command.split('\n') : [],
-  );
+  const lines = commands.flatMap((command) => (command && commandOf(command)?.split('\n')) || []);
   return new Set(lines.map((line) => line.trim()));
 }
 

@@ -7,7 +7,7 @@ import { openDemo, playControls } from '../../../labs/host/demo/figure.ts';
 import { takeStory } from '../../../labs/host/demo/take-steps.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
-import { scriptTask } from '../../../labs/host/steps/play-script.ts';
+import { playTask } from '../../../labs/host/player/play-task.ts';
 import { observeCluster } from '../../../labs/observers/state/index.ts';
 import type { ClusterState, PodState } from '../../../labs/observers/state/state-shape.ts';
 import { readPageSource } from '../../../src/curriculum/page-files.ts';
@@ -73,7 +73,7 @@ export function expectAboutHalf(share: number | undefined): void {
 
 /** Runs a command on the workstation. */
 export function shell({ session }: DemoRun, line: string): { code: number; output: string } {
-  runPreloaded(scriptTask(session, [line], () => undefined));
+  runPreloaded(playTask(session, [line]));
   const output = session.takeOutput('workstation').split('\u001b[?2004l').at(-1)!;
   return { code: session.commands.at(-1)!.code, output };
 }

@@ -1,6 +1,7 @@
 // Where the reader chooses the hosts or the design, a task's text and help assume no choice.
 import { expect, test } from 'vitest';
 import type { Scene } from '../../../labs/host/protocol/protocol.ts';
+import { checksOf } from '../../../labs/lessons/kit/tasks/declare.ts';
 import { designs } from '../../../labs/lessons/essentials-five-nodes/steps.ts';
 import { labs } from '../../../labs/lessons/index.ts';
 import { findTarget } from '../../../src/chapter/stepper/task-subjects.ts';
@@ -16,8 +17,8 @@ const selectOf = (name: string): string =>
   tasks.find((task) => task.name === `essentials-stacked ${name}`)!.select!;
 
 test('a hint names no host if that depends on what the reader chose', () => {
-  const chosen = tasks.filter(({ check, name }) =>
-    [check].flat().some(({ target }) => {
+  const chosen = tasks.filter(({ name, ...task }) =>
+    checksOf(task).some(({ target }) => {
       if (target?.kind === 'component') return !target.hosts.length && target.state === 'running';
       return target?.kind === 'power' && !target.hosts.length && name.startsWith('essentials-');
     }),

@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
-import { SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { runPreloaded, SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { playTask } from '../../../labs/host/player/play-task.ts';
 import type { Session } from '../../../labs/host/session.ts';
 import type { LabView } from '../../../labs/lessons/kit/definition/lesson.ts';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
@@ -57,7 +58,7 @@ export class TaskReader {
   perform(lines: StepText['solution']): void {
     for (const line of lines) {
       if (typeof line === 'string') this.type(line);
-      else this.#session.input({ type: 'fault', fault: line });
+      else runPreloaded(playTask(this.#session, [line]));
     }
   }
 

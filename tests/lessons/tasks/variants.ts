@@ -1,12 +1,10 @@
 /* Derives wrong and equivalent answers from a task's declaration. */
-import type { Fault } from '../../../labs/host/protocol/protocol.ts';
 import { solvingLineOf } from '../../../labs/lessons/kit/checklists/steps.ts';
 import type { LabView } from '../../../labs/lessons/kit/definition/lesson.ts';
 import type { Target } from '../../../labs/lessons/kit/tasks/check.ts';
-import type { Task } from '../../../labs/lessons/kit/tasks/index.ts';
+import { checksOf, type Task } from '../../../labs/lessons/kit/tasks/declare.ts';
 import * as objects from '../../../labs/lessons/kit/tasks/kinds/object-target.ts';
-
-export type Action = string | Fault;
+import type { Action } from '../../../labs/topology/action.ts';
 
 export interface Variants {
   /** None of these may tick, and each has to be explained. They change nothing. */
@@ -22,7 +20,7 @@ export interface Variants {
 const NONE: Variants = { wrong: [], equivalent: [] };
 
 export function variantsOf(task: Task, view: LabView): Variants {
-  const checks = [task.check].flat();
+  const checks = checksOf(task);
   const target = checks.length === 1 ? checks[0]!.target : undefined;
   const line = solvingLineOf(task) ?? '';
   switch (target?.kind) {
@@ -116,7 +114,7 @@ function hostVariants(
   }
   const { name: unit } = target;
   if (state === 'running') return NONE;
-  const fault = (host: string, isUndo = false): Fault =>
+  const fault = (host: string, isUndo = false): Action =>
     state === 'frozen'
       ? { kind: 'kill', machine: host, unit, signal: isUndo ? 'SIGCONT' : 'SIGSTOP' }
       : { kind: isUndo ? 'start' : 'stop', machine: host, unit };

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import type { Outcome } from '../../../labs/host/markdown/failures.ts';
+import type { Outcome } from '../../../labs/host/player/index.ts';
 import { enter } from './enter.ts';
 import type { Host } from './host.ts';
 

@@ -1,3 +1,4 @@
+import { asLine, type Action } from '../../../topology/action.ts';
 import type { Fault } from '../../../topology/fault.ts';
 import type { StepText, ChecklistTask } from '../definition/steps.ts';
 
@@ -7,7 +8,8 @@ type Checklist = Omit<StepText, 'text' | 'hints' | 'solution'> & Required<Pick<S
 export function checklistStep(step: Checklist): StepText {
   const { tasks } = step;
   const solution = tasks.flatMap(solutionOf);
-  const commands = solution.filter((line) => typeof line === 'string');
+  const commands = tasks.flatMap(linesOf).filter((line) => typeof line === 'string');
+  const listed = commands.map((line) => `\`${line}\``).join(', ');
   return {
     view: 'architecture',
     ...step,
@@ -15,14 +17,19 @@ export function checklistStep(step: Checklist): StepText {
     hints: [
       tasks[0]!.hint,
       tasks.flatMap(({ hint, moreHints = [] }) => [hint, ...moreHints]).join(' '),
-      `The commands are ${commands.map((line) => `\`${line}\``).join(', ')}.`,
+      ...(listed ? [`The commands are ${listed}.`] : []),
     ],
     solution,
   };
 }
 
-export function solutionOf({ command, solution }: ChecklistTask): readonly (string | Fault)[] {
+export function solutionOf({ command, solution }: ChecklistTask): readonly Action[] {
   return solution ?? (command === undefined ? [] : [command]);
+}
+
+/** A task's solution, as a reader would do it from the first terminal. */
+export function linesOf(task: ChecklistTask): (string | Fault)[] {
+  return solutionOf(task).map((action) => asLine(action));
 }
 
 /** A task's command, and the time that the cluster needs afterwards. */
@@ -47,6 +54,6 @@ export function shown(
 
 /** The line of a task's solution that stands for its command, which may have a placeholder. */
 export function solvingLineOf(task: ChecklistTask): string | undefined {
-  const lines = solutionOf(task).filter((line) => typeof line === 'string');
+  const lines = linesOf(task).filter((line) => typeof line === 'string');
   return lines.find((line) => line === task.command) ?? lines.at(-1);
 }

@@ -1,4 +1,6 @@
 import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../../../topology/generations.ts';
+import { checkActions } from '../../../topology/check-action.ts';
+import { checkExpectation, type Expectation } from './expectation.ts';
 import { checkFocus } from './focus.ts';
 import type { Lesson } from './lesson.ts';
 
@@ -7,7 +9,8 @@ import type { Lesson } from './lesson.ts';
  * this validation, a step with no check would pass automatically, and a check with a misspelled ID
  * would never run.
  */
-export function findFault({ words, topology, checks, starts, writtenFor }: Lesson): string {
+export function findFault(lesson: Lesson): string {
+  const { checks, starts, topology, words, writtenFor } = lesson;
   const ids = words.steps.map(({ id }) => id);
   const steps = ids.length > 0 ? `The steps are ${ids.join(', ')}.` : 'There are no steps.';
   const twice = ids.find((id, at) => ids.indexOf(id) !== at);
@@ -32,6 +35,26 @@ export function findFault({ words, topology, checks, starts, writtenFor }: Lesso
   const unknownVersion = checkWrittenFor(writtenFor);
   if (unknownVersion !== undefined) return `${unknownVersion}.`;
   const machines = topology.machines.map(({ name }) => name);
-  if (machines.includes(words.firstTerminal)) return '';
+  if (machines.includes(words.firstTerminal)) return checkNotation(lesson, machines);
   return `\`firstTerminal\` is '${words.firstTerminal}'. The hosts are ${machines.join(', ')}.`;
+}
+
+function checkNotation({ declared = [], topology, words }: Lesson, hosts: string[]): string {
+  const inSetup = checkActions(topology.past ?? [], hosts);
+  if (inSetup !== undefined) return `In the setup, ${inSetup}.`;
+  for (const { id, solution } of words.steps) {
+    // An empty line presses Enter.
+    const mistake = checkActions(
+      solution.filter((action) => action !== ''),
+      hosts,
+    );
+    if (mistake !== undefined) return `In the solution of the step '${id}', ${mistake}.`;
+  }
+  for (const { check, id } of declared.flatMap(({ tasks }) => tasks)) {
+    const expectations = [check].flat().filter((one) => !('judge' in one || 'judgeRun' in one));
+    const mistakes = expectations.map((one) => checkExpectation(one as Expectation, hosts));
+    const mistake = mistakes.find(Boolean);
+    if (mistake !== undefined) return `In the check of the task '${id}', ${mistake}.`;
+  }
+  return '';
 }

@@ -2,7 +2,7 @@
  * A lesson is a cluster topology, a seed, and steps that are checked automatically.
  *
  * Each lab has one folder. `steps.ts` declares its steps and their tasks (see ../tasks/), and
- * `lesson.ts` adds the seed and the topology. A team's lab has its checks in `lesson.ts` instead.
+ * `lesson.ts` adds the seed and the topology. `declareLab` derives the tables below from the steps.
  *
  * Checks are read-only. They look at what happened, never at what was typed: the cluster's state
  * (`checks.ts`), and the programs that ran (`programs.ts`). The builders for starting states are in
@@ -15,6 +15,7 @@ import type { ProgramRun, StartedProgram } from '../../../observers/program-log.
 import type { ShownLine } from '../../../observers/screen-log.ts';
 import type { Step } from '../tasks/declare.ts';
 import type { Start } from '../starts/starts.ts';
+import type { Expectation } from './expectation.ts';
 import type { LessonText } from './steps.ts';
 
 /** A finished command line, with a snapshot of the cluster when it ended. */
@@ -76,6 +77,8 @@ export interface LabView {
   readonly hasNoSetup?: true;
   /** The step that the reader last had set up, and so is known to be working on. */
   readonly chosenStep?: string | undefined;
+  /** Whether one of the lesson's `expectations` is met, going by what is known since a time. */
+  readonly meets?: (expectation: Expectation, sinceUs: number) => boolean;
   /** In a Markdown lab: the message of a step whose shell check hasn't passed yet. */
   readonly shellCheck?: (step: string) => string | undefined;
 }
@@ -128,6 +131,8 @@ export interface Lesson {
   readonly needsSetup?: Readonly<Record<string, (view: LabView) => boolean>>;
   /** Called before each input that can change the cluster, and when a program has exited. */
   readonly observe?: (view: LabView, program?: ProgramRun) => void;
+  /** Those among the tasks' checks, which the host has to watch. */
+  readonly expectations?: readonly Expectation[];
   /** The steps with their tasks' checks, if the lab was made with `declareLab`. */
   readonly declared?: readonly Step[];
   /** By step id: how the step's starting state differs from a healthy cluster. */

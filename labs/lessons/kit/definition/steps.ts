@@ -1,4 +1,4 @@
-import type { Fault } from '../../../topology/fault.ts';
+import type { Action } from '../../../topology/action.ts';
 import type { ProfileName } from '../../../topology/spec.ts';
 import type { Focus } from './focus.ts';
 
@@ -48,7 +48,7 @@ export interface ChecklistTask {
   /** For a task that's done in another lab. *Solve* can't finish a step that has one. */
   readonly link?: { readonly href: string; readonly label: string };
   /** How *Solve* does the task, if that takes more than `command`. */
-  readonly solution?: readonly (string | Fault)[];
+  readonly solution?: readonly Action[];
   /** Applies only with `?present`. See src/present/README.md. */
   readonly presenting?: Presenting;
 }
@@ -103,11 +103,8 @@ export interface StepText {
   readonly text: string;
   /** In increasing detail: a nudge, the approach, then the command. */
   readonly hints: readonly string[];
-  /**
-   * The solution: command lines that are typed in the first terminal in order, and faults for
-   * actions that have no command, such as powering on a host.
-   */
-  readonly solution: readonly (string | Fault)[];
+  /** What *Solve* plays. */
+  readonly solution: readonly Action[];
   /**
    * The step's takeaway, shown after “Done: ”. It must be true however the step was solved: `two of
    * three members still accept a write.`

@@ -1,11 +1,13 @@
 /* Turns a lab's declaration into its text, which pages load, and the checks that a host runs. */
 import type { Fact } from '../../../observers/account/facts.ts';
 import { checklistStep } from '../checklists/steps.ts';
+import { isExpectation, type Expectation } from '../definition/expectation.ts';
 import type { Check, LabView, Lesson } from '../definition/lesson.ts';
 import type { ChecklistTask, LessonText, Repeat, StepText } from '../definition/steps.ts';
 import type { Start } from '../starts/starts.ts';
 import { advise, type Advice } from './advice/index.ts';
 import { isRunCheck, type StateCheck, type TaskCheck } from './check.ts';
+import { expecting } from './kinds/expectations.ts';
 import { needOf } from './kinds/needs.ts';
 import { observe, type Plan, type Progress } from './progress.ts';
 
@@ -13,7 +15,7 @@ export interface Task extends ChecklistTask {
   /** Unique in its step. */
   readonly id: string;
   /** Several checks have to be met one after the other. */
-  readonly check: TaskCheck | readonly TaskCheck[];
+  readonly check: TaskCheck | Expectation | readonly (TaskCheck | Expectation)[];
   /** Counts as done once the next task is, for a reader who didn't need it. */
   readonly isOptional?: true;
   /**
@@ -95,6 +97,9 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
   return {
     words: { ...text, steps: steps.map(textOf) },
     declared: steps,
+    expectations: steps
+      .flatMap(({ tasks }) => tasks.flatMap(({ check }) => check))
+      .filter(isExpectation),
     observe: (view, program) => observe(plans, view, program),
     starts: byStep(({ starts = [] }) => starts),
     needs: byStep(({ after = [] }) => after),
@@ -113,9 +118,15 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
   };
 }
 
+/** A task's checks, in the order in which they have to be met. */
+export function checksOf({ check, waitSeconds }: Task): TaskCheck[] {
+  const isWait = waitSeconds !== undefined;
+  return [check].flat().map((one) => (isExpectation(one) ? expecting(one, isWait) : one));
+}
+
 function planOf({ id, needs, starts = [], tasks }: Step): Plan {
-  const stages = tasks.flatMap(({ check, isOptional }, task) =>
-    [check].flat().map((one) => ({ task, check: one, isOptional: !!isOptional })),
+  const stages = tasks.flatMap(({ isOptional = false }, task) =>
+    checksOf(tasks[task]!).map((check) => ({ task, check, isOptional })),
   );
   return { id, stages, needs: needs ?? starts.flatMap((start) => needOf(start) ?? []) };
 }

@@ -1,7 +1,4 @@
-// The lab's steps. labs/lessons/kit/tasks/README.md explains the kinds of check.
-import type { Node } from '../../../../labs/cluster/api/index.ts';
-import { readObject } from '../../../../labs/lessons/kit/checks/api-objects.ts';
-import type { LabView } from '../../../../labs/lessons/kit/definition/lesson.ts';
+// The lab's steps. docs/authoring.md explains the notation.
 import { stopped } from '../../../../labs/lessons/kit/starts/starts.ts';
 import {
   advising,
@@ -9,16 +6,9 @@ import {
   declareLab,
   facts,
   look,
-  once,
   pod,
-  waitUntil,
 } from '../../../../labs/lessons/kit/tasks/index.ts';
 import { some } from '../../../../labs/observers/account/facts.ts';
-
-function isReady(view: LabView): boolean {
-  const { conditions = [] } = readObject<Node>(view, '/registry/minions/worker-1')?.status ?? {};
-  return conditions.some(({ status, type }) => type === 'Ready' && status === 'True');
-}
 
 export const lab = declareLab({
   id: '%NAME%',
@@ -53,20 +43,25 @@ export const lab = declareLab({
           check: component('kubelet', 'stopped', 'worker-1'),
         },
         {
+          id: 'wait',
+          text: 'Wait a minute.',
+          hint: 'You can skip ahead.',
+          waitSeconds: 60,
+          solution: ['sleep 60'],
+          check: {
+            asserts: [some('node', { name: 'worker-1', isReady: false })],
+            otherwise: 'The node is still `Ready`.',
+          },
+        },
+        {
           id: 'status',
-          text: 'Wait a minute, then list the nodes.',
-          hint: 'You can skip ahead. Then use `kubectl get nodes`.',
+          text: 'List the nodes.',
+          hint: 'Use `kubectl get`.',
           command: 'kubectl get nodes',
           prints: 'NotReady',
           marks: ['NotReady'],
           isKeyMoment: true,
-          waitSeconds: 60,
-          solution: ['sleep 60', 'kubectl get nodes'],
-          check: once(
-            (view) => !isReady(view),
-            'The node is still `Ready`. Give it a minute.',
-            look('nodes/worker-1', facts.nodeStatus),
-          ),
+          check: look('nodes/worker-1', facts.nodeStatus),
         },
       ],
       done: 'the node is `NotReady`.',
@@ -91,7 +86,10 @@ export const lab = declareLab({
               () => 'Nothing on `worker-1` is sending heartbeats.',
               component('kubelet', 'running', 'worker-1'),
             ),
-            waitUntil(isReady),
+            {
+              asserts: [some('node', { name: 'worker-1', isReady: true })],
+              otherwise: 'The kubelet hasn’t reported in yet.',
+            },
           ],
         },
       ],

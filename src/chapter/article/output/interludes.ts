@@ -1,5 +1,6 @@
 /* What happened between two printed commands. Without it, their outputs seem to disagree. */
 import type { Fault } from '../../../../labs/host/protocol/protocol.ts';
+import { parseWait } from '../../../../labs/topology/action.ts';
 import { formatList } from '../../../ui/format-list.ts';
 
 const CHANGES = [
@@ -58,7 +59,7 @@ export function describeActions(actions: readonly (string | Fault)[]): string[] 
     } else if (changesState(action)) {
       flush();
       lines.push(action.replace(/\n.+/s, ' …').replace(/; sleep \d$/, ''));
-    } else seconds += Number(/^sleep (\d+)$/.exec(action)?.[1] ?? 0);
+    } else seconds += parseWait(action) ?? 0;
   }
   flush();
   return lines;

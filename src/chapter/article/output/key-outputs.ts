@@ -1,8 +1,9 @@
 /* Chooses the commands that an article prints for a step, and finds their recorded output. */
 import { stripVTControlCharacters } from 'node:util';
 import { findKeyTask } from '../../../../labs/host/protocol/key-task.ts';
+import { parseWait } from '../../../../labs/topology/action.ts';
 import type { StepScene } from '../../../../labs/host/protocol/step-scene.ts';
-import { solutionOf } from '../../../../labs/lessons/kit/checklists/steps.ts';
+import { linesOf } from '../../../../labs/lessons/kit/checklists/steps.ts';
 import type { ChecklistTask, StepText } from '../../../../labs/lessons/kit/definition/steps.ts';
 import { changesState, describeActions } from './interludes.ts';
 import { excerpt, markLine, withoutNoise, withWholePods, type Line } from './marked-lines.ts';
@@ -40,7 +41,7 @@ export function listKeyOutputs(
     if (line === undefined || (!hasMarks && !(task.command && text))) return [];
     const lines =
       text === '' ? [] : text.split('\n').map((one) => withWholePods(markLine(one, marks)));
-    const own = solutionOf(task);
+    const own = linesOf(task);
     const between = actions.flat().slice(from, startOf(at) + own.indexOf(line));
     from = startOf(at) + own.lastIndexOf(line) + 1;
     const wait = /^sleep \d+(?=; )/.exec(line) ?? [];
@@ -56,7 +57,7 @@ export function listKeyOutputs(
 
 /** A task's solution, with its one change spelled as a person would type it. */
 function listActions(task: ChecklistTask) {
-  const own = solutionOf(task);
+  const own = linesOf(task);
   const changes = own.filter((one) => typeof one === 'string' && changesState(one));
   if (!changesState(task.command ?? '') || (task.marks && findSecondHalf(task))) return own;
   // Beside the task's own command, another change only resets what an earlier attempt left.
@@ -71,14 +72,14 @@ function listActions(task: ChecklistTask) {
 
 /** The `look` of a command `change; look`, if the solution runs the change on its own. */
 function findSecondHalf(task: ChecklistTask): string | undefined {
-  const [first] = solutionOf(task);
+  const [first] = linesOf(task);
   if (typeof first !== 'string' || !task.command?.startsWith(`${first}; `)) return undefined;
   return changesState(first) ? task.command.slice(first.length + 2) : undefined;
 }
 
 /** How a person would type a line of the solution, unless the line is its own spelling. */
 function commandOf(task: ChecklistTask, line: string): string | undefined {
-  const own = solutionOf(task);
+  const own = linesOf(task);
   if (own.includes(task.command ?? '')) return line === task.command ? line : undefined;
   return (task.marks && line !== own[0] && findSecondHalf(task)) || task.command;
 }
@@ -90,13 +91,13 @@ function hasMark(text: string, mark: string): boolean {
 /** A solution may spell the command differently, and surround it with other lines. */
 function findRun(task: ChecklistTask, later: readonly ChecklistTask[], outputs: Outputs) {
   const { command = '', fails, marks = [], prints } = task;
-  const own = solutionOf(task).filter((line) => typeof line === 'string');
-  const others = own.filter((line) => line !== command && !/^sleep \d+$/.test(line));
+  const own = linesOf(task).filter((line) => typeof line === 'string');
+  const others = own.filter((line) => line !== command && parseWait(line) === undefined);
   const lines = own.includes(command) ? [...(marks.length > 0 ? others : []), command] : others;
   const runs = lines.toReversed().flatMap((line) => {
     const all = outputs.filter(([typed]) => typed === line);
     // Count from the end, because the step's setup may have run the same line.
-    const repeats = later.flatMap(solutionOf).filter((other) => other === line).length;
+    const repeats = later.flatMap(linesOf).filter((other) => other === line).length;
     const count = own.filter((other) => other === line).length;
     const texts = all
       .slice(-repeats - count, all.length - repeats)

@@ -16,15 +16,12 @@ import {
   UNNAMED_GENERATION,
   type Seed,
 } from '../../../../labs/host/protocol/seed.ts';
-import {
-  INPUTS_KEPT,
-  type RecordedInput,
-  type SolverProgress,
-} from '../../../../labs/host/protocol/protocol.ts';
+import { INPUTS_KEPT, type RecordedInput } from '../../../../labs/host/protocol/protocol.ts';
+import type { SolverProgress } from '../../../../labs/host/protocol/solver-progress.ts';
 import { withTexts, type ReadFileText } from './file-texts.ts';
 import {
   isCount,
-  isFault,
+  isAction,
   isObject,
   isRecordedInput,
   isText,
@@ -148,7 +145,7 @@ function parse(text: string): unknown {
 const isSolving = shape({
   step: optional(isText),
   busy: optional(isText),
-  lines: listOf((line) => isText(line) || isFault(line)),
+  lines: listOf(isAction),
   tries: listOf(Array.isArray),
 });
 

@@ -64,6 +64,11 @@ export const isFault = variant('kind', {
   lossy: shape({ ...link, percent: isAmount }),
 } satisfies Record<Fault['kind'], Check>);
 
+const isCommand = shape({ machine: optional(isText), command: isText });
+const isFile = shape({ machine: optional(isText), path: isText, text: isText });
+export const isAction: Check = (value) =>
+  isText(value) || isFault(value) || isCommand(value) || isFile(value);
+
 const request = { id: Number.isSafeInteger };
 
 const isInput = variant('type', {

@@ -1,5 +1,6 @@
 /* Turns a reader's commands, faults and files into the `setup` of a Markdown lab. */
 import { commandForFault } from '../../../../labs/host/protocol/fault-command.ts';
+import { parseWait } from '../../../../labs/topology/action.ts';
 import type { WriteFileInput } from '../../../../labs/host/protocol/files.ts';
 import type { Fault } from '../../../../labs/host/protocol/protocol.ts';
 import { RULE_NAMES } from '../../../../labs/rules/index.ts';
@@ -78,7 +79,7 @@ export class SetupWriter {
     this.#shells.set(shell, [...state, ...changes]);
     if (isReadOnly(line)) {
       if (changes.length === 0) this.readOnlyCount++;
-      this.#settlingS = Math.max(this.#settlingS, Number(/^sleep (\d+)$/.exec(line)?.[1] ?? 0));
+      this.#settlingS = Math.max(this.#settlingS, parseWait(line) ?? 0);
       return;
     }
     if (code !== 0) return this.#leaveOut('it failed', line);

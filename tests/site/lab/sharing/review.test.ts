@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeLabFile } from '../../../../labs/host/protocol/lab-file-link.ts';
+import { asLine } from '../../../../labs/topology/action.ts';
 import type { Input } from '../../../../labs/host/protocol/protocol.ts';
 import { words } from '../../../../labs/lessons/quorum/steps.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
@@ -53,7 +54,7 @@ describe('the review', () => {
     listOwnTexts(recorded(inputs), new Set(['ls', 'kind: Pod'])).map(({ text }) => text);
 
   it('is skipped for the course’s own commands and switches', async () => {
-    const lines = words.steps.flatMap(({ solution }) => solution);
+    const lines = words.steps.flatMap(({ solution }) => solution.map((one) => asLine(one)));
     const inputs = lines.map((line): Input =>
       typeof line === 'string' ? typed(`${line}\r`) : { type: 'fault', fault: line },
     );

@@ -1,6 +1,7 @@
 /* The standby for Undo, on real labs without a browser. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Random } from '../../../../labs/cluster/kernel/index.ts';
+import { asLine } from '../../../../labs/topology/action.ts';
 import type { Fault } from '../../../../labs/host/protocol/protocol.ts';
 import { words as quorum } from '../../../../labs/lessons/quorum/steps.ts';
 import { words as stacked } from '../../../../labs/lessons/stacked/steps.ts';
@@ -54,7 +55,9 @@ async function act(random: Random): Promise<void> {
   const { session } = reader;
   const hosts = session.terminals.value.filter((name) => /^(?:etcd|cp)-/.test(name));
   const machine = random.pick(hosts);
-  const solutions = session.words.steps.flatMap(({ solution }) => solution);
+  const solutions = session.words.steps.flatMap(({ solution }) =>
+    solution.map((one) => asLine(one)),
+  );
   const faults: Fault[] = [
     { kind: 'power-off', machine },
     { kind: 'power-on', machine },

@@ -1,0 +1,88 @@
+import type { ShellExpectation } from '../../lessons/kit/definition/expectation.ts';
+import type { CheckBlock, MarkdownStep } from '../../markdown/index.ts';
+import type { Cluster } from '../../topology/cluster.ts';
+import type { HiddenResult } from '../player/hidden.ts';
+import { CheckSchedule, runShellCheck, type Checking } from '../steps/shell-check.ts';
+import { findFailedLookup, findUnknownProgram, NOT_FOUND } from './failures.ts';
+
+export interface CheckFailure extends HiddenResult {
+  readonly check: CheckBlock;
+  readonly host: string;
+  /** When this run of the step's checks began. */
+  readonly startedUs: number;
+}
+
+/** Runs the checks of the first unfinished step, until they all pass in one round. */
+export class StepChecks {
+  /** The latest result for the first unfinished step. */
+  failure: CheckFailure | undefined;
+  readonly #cluster: Cluster;
+  readonly #steps: readonly MarkdownStep[];
+  readonly #schedule: CheckSchedule;
+  #passedCount = 0;
+
+  constructor(cluster: Cluster, steps: readonly MarkdownStep[]) {
+    this.#cluster = cluster;
+    this.#steps = steps;
+    this.#schedule = new CheckSchedule(cluster);
+    this.#schedule.start(this.#checkSteps());
+  }
+
+  /** The message for a step that hasn't passed, or undefined for one that has. */
+  findProblem(step: string): string | undefined {
+    const index = this.#steps.findIndex(({ id }) => id === step);
+    if (index < this.#passedCount) return undefined;
+    const failed = index === this.#passedCount ? this.failure?.check : undefined;
+    return (failed ?? this.#steps[index]!.checks[0]!).message;
+  }
+
+  /** Moves on past steps that had passed in a saved lab, in case its replay missed their moment. */
+  skipPassed(passed: readonly string[]): void {
+    const count = this.#steps.findLastIndex(({ id }) => passed.includes(id)) + 1;
+    if (count <= this.#passedCount) return;
+    this.#passedCount = count;
+    this.failure = undefined;
+    this.runSoon();
+  }
+
+  runSoon(): void {
+    this.#schedule.runSoon();
+  }
+
+  *#checkSteps(): Checking {
+    while (this.#passedCount < this.#steps.length) {
+      this.#schedule.beginRound();
+      const index = this.#passedCount;
+      const failure = yield* this.#findFailure(this.#steps[index]!);
+      if (index !== this.#passedCount) continue;
+      this.failure = failure;
+      if (failure === undefined) this.#passedCount++;
+      else yield* this.#schedule.pause();
+    }
+  }
+
+  *#findFailure({ checks }: MarkdownStep): Checking<CheckFailure | undefined> {
+    const startedUs = this.#cluster.kernel.nowUs;
+    for (const check of checks) {
+      for (const host of check.hosts) {
+        const result = uncoverFailure(
+          yield* runShellCheck(this.#cluster, toExpectation(check, host)),
+        );
+        if (result.outcome !== 0) return { check, host, startedUs, ...result };
+      }
+    }
+    return undefined;
+  }
+}
+
+function toExpectation({ commands, message }: CheckBlock, machine: string): ShellExpectation {
+  // `set -e` wouldn't do: it ignores a command that starts with `!`.
+  const command = commands.map(({ text }) => `{ ${text}\n} || exit`).join('\n');
+  return { run: { machine, command }, otherwise: message };
+}
+
+/** A command substitution, a pipeline or `!` can hide a failed lookup or a mistyped program. */
+function uncoverFailure({ outcome, output }: HiddenResult): HiddenResult {
+  if (outcome === 0 && findFailedLookup(output)) return { outcome: 1, output };
+  return { outcome: findUnknownProgram(output) === undefined ? outcome : NOT_FOUND, output };
+}

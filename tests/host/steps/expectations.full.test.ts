@@ -1,0 +1,135 @@
+// One notation: the same actions and expectations in a team's step and in an incident.
+import { describe, expect, test } from 'vitest';
+import { runPreloaded, SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
+import { playTask } from '../../../labs/host/player/play-task.ts';
+import { playRecord } from '../../../labs/host/replay.ts';
+import { playStep } from '../../../labs/host/steps/play-step.ts';
+import { findProblem } from '../../../labs/incidents/validate.ts';
+import { findFault } from '../../../labs/lessons/kit/definition/check-lesson.ts';
+import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
+import * as course from '../../../labs/lessons/kit/teams/for-teams.ts';
+import { toLesson } from '../../../labs/lessons/kit/teams/team.ts';
+import { incident as template } from '../../../scripts/generate/new/incident.ts';
+import { Attempt, codeFor } from '../../incidents/attempt.ts';
+
+const CORDON: readonly course.Action[] = [
+  { path: '/tmp/cordon.sh', text: 'kubectl cordon worker-1\n' },
+  'sh /tmp/cordon.sh',
+];
+const MARK = { machine: 'worker-1', command: 'touch /tmp/checked' };
+const isUncordoned: course.Expectation = {
+  asserts: [course.none('node', { isCordoned: true })],
+  otherwise: 'A node is cordoned.',
+};
+const isMarked: course.Expectation = {
+  run: { machine: 'worker-1', command: 'test -f /tmp/checked' },
+  otherwise: 'The node wasn’t checked.',
+};
+
+function taskOf(
+  id: string,
+  check: course.Task['check'],
+  ...solution: course.Action[]
+): course.Task {
+  return { id, text: `Do ${id}.`, hint: 'Think.', check, solution };
+}
+
+function labOf(...tasks: course.Task[]): Lesson {
+  const lab = course.declareLab({
+    title: 'Cordon',
+    summary: 'A node is cordoned.',
+    minutes: 1,
+    profile: 'kubernetes',
+    firstTerminal: 'workstation',
+    steps: [{ id: 'repair', title: 'Repair', done: 'it works.', tasks }],
+  });
+  const topology = course.withSetup(course.stackedTopology(1, 1), ...CORDON);
+  return toLesson('team/cordon', { ...lab, seed: 'cordon', topology, clusterGeneration: 9 });
+}
+
+describe('in a step', () => {
+  const lesson = labOf(
+    taskOf('uncordon', isUncordoned, 'kubectl uncordon worker-1', 'sleep 2'),
+    taskOf('mark', isMarked, MARK),
+  );
+
+  test('each expectation explains itself until it’s met, also in a replay', async () => {
+    const session = await openSession({ lesson });
+    const why = (): string | undefined => session.checkSteps()[0]!.why;
+    expect(why()).toBe(isUncordoned.otherwise);
+    runPreloaded(playTask(session, ['kubectl uncordon worker-1', 'sleep 10']));
+    expect(why()).toBe(isMarked.otherwise);
+    runPreloaded(playTask(session, [MARK, 'sleep 1']));
+    expect(session.checkSteps()[0]!.state).toBe('passed');
+
+    const again = await openSession({ lesson, seed: session.seed });
+    playRecord(again, session.recording(0));
+    expect(again.isDone('repair')).toBe(true);
+  });
+
+  test('Solve passes it without repeating an action', async () => {
+    const session = await openSession({ lesson });
+    playStep(session, 'repair');
+    expect(session.isDone('repair')).toBe(true);
+    expect(session.commands.filter(({ line }) => line === MARK.command)).toHaveLength(1);
+  });
+
+  test('a command that passed before the previous task was done doesn’t count', async () => {
+    const isHere = { run: 'test -f /tmp/cordon.sh', otherwise: 'It’s gone.' };
+    const removed = course.goal(({ file }) => file!('workstation', '/tmp/cordon.sh') && 'Not yet.');
+    const session = await openSession({
+      lesson: labOf(taskOf('rm', removed), taskOf('back', isHere)),
+    });
+    session.runTo(session.nowUs + 2 * SECOND);
+    runPreloaded(playTask(session, ['rm /tmp/cordon.sh', 'sleep 10']));
+    expect(session.checkSteps()[0]).toMatchObject({ tasksDone: 1, why: 'It’s gone.' });
+  });
+
+  test.each([
+    [
+      taskOf('a', { run: 'true' } as never),
+      "In the check of the task 'a', `otherwise` must be text.",
+    ],
+    [taskOf('a', { assert: [], otherwise: 'No.' } as never), 'give either `run` or `asserts`'],
+    [taskOf('a', { asserts: [], otherwise: 'No.' }), '`asserts` must be a list of facts'],
+    [taskOf('a', isMarked, 5 as never), "In the solution of the step 'repair', 5 isn't an action"],
+  ])('a mistake is named: %#', (task, message) => {
+    expect(findFault(labOf(task))).toContain(message);
+  });
+
+  test('a bare function as a check is refused', () => {
+    expect(() => labOf(taskOf('a', (() => undefined) as never))).toThrow('Wrap it in goal(…)');
+  });
+});
+
+describe('in an incident', () => {
+  const cause = {
+    ...template.causes[0]!,
+    inject: CORDON.map((run) => ({ run, note: 'Someone cordons a node.' })),
+    fix: ['kubectl uncordon worker-1', MARK],
+    wrongFixes: [],
+  };
+  const expectations = [isUncordoned, isMarked];
+  const incident = { ...template, id: 'team/cordon', expectations, causes: [cause] };
+
+  test('the check needs both, and the solution is shown as commands', async () => {
+    expect(findProblem(incident)).toBeUndefined();
+    const attempt = await Attempt.open(incident, codeFor(incident, 0));
+    expect(attempt.check()).toBe(`failed: ${isUncordoned.otherwise}`);
+    const [uncordon, mark] = attempt.run.brief.fix;
+    attempt.apply([uncordon!]);
+    expect(attempt.check()).toBe(`failed: ${isMarked.otherwise}`);
+    attempt.apply([mark!]);
+    expect(attempt.check()).toMatch(/^passed/);
+  });
+
+  test.each([
+    [{ inject: [{ run: { kind: 'reboot', machine: 'cp-7' }, note: 'A.' }] }, "no host 'cp-7'"],
+    [{ fix: [{ kind: 'power-on', machine: 'cp-1' }] }, 'can’t have a fault'],
+    [{ expectations: [{ asserts: 'ready', otherwise: 'No.' }] }, 'a list of facts'],
+  ])('a mistake is named: %#', (change, message) => {
+    const causes = [{ ...cause, ...(change as object) }];
+    expect(findProblem({ ...incident, causes })).toContain(message);
+  });
+});
