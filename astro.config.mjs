@@ -6,33 +6,27 @@ import starlight from '@astrojs/starlight';
 import { buildTarget, buildTargetPlugin } from './scripts/build/supported-browsers.ts';
 import { BundledPackages } from './scripts/build/licenses/bundled-packages.ts';
 import { siteNotices } from './scripts/build/licenses/site-notices.ts';
-import { searchIndex } from './scripts/build/search/search-index.ts';
 import { buildProgress } from './scripts/build/plugins/build-progress.ts';
 import { compressedAssets } from './scripts/build/plugins/compressed-assets.ts';
-import { diagramFiles } from './scripts/build/plugins/diagram-files.mjs';
-import { startWorkerEarly } from './scripts/build/plugins/early-worker.ts';
 import { figureScenes } from './scripts/build/plugins/figure-scenes.ts';
-import { glossaryLinks } from './scripts/build/plugins/glossary-links.mjs';
+import { finishSite } from './scripts/build/plugins/finish-site.ts';
 import { lazyPrefetch } from './scripts/build/plugins/lazy-prefetch.ts';
 import { inlineScripts } from './scripts/build/plugins/inline-scripts.ts';
 import { isolation } from './scripts/build/isolation.mjs';
 import { labChunks } from './scripts/build/plugins/lab-chunks.ts';
 import { labProgram } from './scripts/build/plugins/lab-program.mjs';
 import { lessonText } from './scripts/build/plugins/lesson-text.ts';
+import { markdownSteps } from './scripts/build/plugins/markdown.mjs';
 import { loadOwnSettings } from './scripts/build/own-settings.mjs';
-import { pageFaults } from './scripts/build/plugins/page-faults.mjs';
 import { plainCode } from './scripts/build/plugins/plain-code.ts';
 import { scrolledCode } from './scripts/build/plugins/scrolled-code.mjs';
-import { sharedStyles } from './scripts/build/plugins/shared-styles.ts';
-import { shortCode } from './scripts/build/plugins/short-code.mjs';
+import { isJoined } from './scripts/build/plugins/shared-styles.ts';
 import { readBase, readSite } from './scripts/build/site-base.mjs';
 import { teamLabs } from './scripts/build/plugins/team-labs.mjs';
 import { teamLinks } from './scripts/build/plugins/team-links.mjs';
 import { teamAlias } from './scripts/build/team-alias.mjs';
 import { teamPages } from './src/curriculum/team-folder.ts';
 import { teamPagesForTests } from './scripts/build/plugins/team-pages.ts';
-import { textLinks } from './scripts/build/plugins/text-links.mjs';
-import { webServerFiles } from './scripts/build/plugins/web-server-files.mjs';
 import { workerBundles } from './scripts/build/plugins/worker-bundles.ts';
 import { sidebarOf } from './src/curriculum/sidebar.ts';
 
@@ -142,19 +136,12 @@ export default defineConfig({
       include: ['**/*.tsx'],
       babel: { ignore: [() => process.env.NODE_ENV === 'production'] },
     }),
-    searchIndex(),
-    glossaryLinks(),
-    textLinks(),
-    shortCode(),
-    pageFaults(),
+    markdownSteps(),
     own.integration,
     teamLabs(),
     figureScenes(),
-    startWorkerEarly(),
-    diagramFiles(),
-    sharedStyles(),
     siteNotices(bundled),
-    webServerFiles(),
+    finishSite(),
     teamLinks(),
     compressedAssets(),
     ...(site ? [] : [noSitemap]),
@@ -186,6 +173,7 @@ export default defineConfig({
     ],
     build: {
       target: buildTarget,
+      assetsInlineLimit: isJoined,
       // Astro marks every .mdx page with a directive of its own, which the bundler would report.
       rolldownOptions: { checks: { moduleLevelDirective: false } },
     },

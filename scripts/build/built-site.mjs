@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isCompressedCopy } from '../../command/compression.mjs';
+import { parseHtml } from '../../src/ui/edit-html.ts';
 
 /** Where it lies, with a slash at its end: a check may build it elsewhere. */
 export const dist = process.env.QUORATE_DIST
@@ -59,19 +60,26 @@ export function urlOfFile(file) {
 
 /** @returns {Page} */
 export function parsePage(address, html) {
-  const tags = parseTags(html);
-  const redirect = tags.find((tag) => tag.attributes['http-equiv'] === 'refresh');
+  const root = parseHtml(html);
+  const elements = root.getElementsByTagName('*');
+  const named = (tag) => elements.filter(({ rawTagName }) => rawTagName === tag);
+  const redirect = named('meta').find(({ attrs }) => attrs['http-equiv'] === 'refresh');
+  const headings = root.querySelector('main')?.querySelectorAll(':is(h2, h3, h4, h5, h6)') ?? [];
+  const styles = named('style').flatMap(({ rawText }) => loadsOfStyle(rawText));
   return {
     address,
     html,
-    ids: new Set(tags.flatMap(({ attributes: a }) => [a.id, a.name]).filter(isText)),
-    headings: headingsOf(html),
-    links: tags
-      .filter((tag) => tag.name === 'a')
-      .map((tag) => tag.attributes.href)
+    ids: new Set(
+      [...elements.map(({ id }) => id), ...named('a').map(({ attrs }) => attrs.name)].filter(
+        isText,
+      ),
+    ),
+    headings: headings.map(({ id }) => id).filter(isText),
+    links: named('a')
+      .map(({ attrs }) => attrs.href)
       .filter(isText),
-    loads: [...tags.flatMap(loadsOf), ...inlineStyles(html).flatMap(loadsOfStyle)],
-    redirect: redirect?.attributes.content?.replace(/^.*url=/i, ''),
+    loads: [...elements.flatMap(loadsOf), ...styles],
+    redirect: redirect?.attrs.content?.replace(/^.*url=/i, ''),
   };
 }
 
@@ -80,12 +88,6 @@ export function loadsOfStyle(css) {
   const plain = css.replace(/\/\*.*?\*\//gs, '');
   const found = plain.matchAll(/url\(\s*(['"]?)(.*?)\1\s*\)|@import\s+(['"])(.*?)\3/g);
   return [...found].map((hit) => hit[2] ?? hit[4] ?? '').filter((url) => !/^(data:|#)/.test(url));
-}
-
-function headingsOf(html) {
-  const text = /<main\b.*<\/main>/s.exec(html)?.[0] ?? '';
-  const headings = parseTags(text).filter((tag) => /^h[2-6]$/.test(tag.name));
-  return headings.map((tag) => tag.attributes.id).filter(isText);
 }
 
 /** Relative modules that a built module loads before it runs. */
@@ -100,10 +102,16 @@ export function allImportsOf(code) {
   return [...importsOf(code), ...[...code.matchAll(expression)].map((hit) => hit[2] ?? '')];
 }
 
+const loadingTags =
+  /^(?:link|script|img|source|track|video|audio|iframe|embed|object|input|use|astro-island)$/;
 const fetchedLinks =
   /\b(stylesheet|icon|preload|modulepreload|prefetch|manifest|apple-touch-icon)\b/;
 
-function loadsOf({ name, attributes: a }) {
+function loadsOf(element) {
+  const name = element.rawTagName;
+  // Decoding the attributes of every shape in a diagram would double the time.
+  if (!loadingTags.test(name)) return [];
+  const a = element.attrs;
   if (name === 'link') return fetchedLinks.test(a.rel ?? '') ? [a.href].filter(isText) : [];
   const sets = [a.srcset, a.imagesrcset].filter(isText).flatMap((set) => set.split(','));
   const inSets = sets.map((entry) => entry.trim().split(/\s+/)[0]);
@@ -111,44 +119,6 @@ function loadsOf({ name, attributes: a }) {
   const own = name === 'use' ? a.href : undefined;
   const all = [a.src, a.poster, a.data, own, ...inSets, ...islands].filter(isText);
   return all.filter((url) => !/^(data:|blob:|#)/.test(url));
-}
-
-function inlineStyles(html) {
-  return [...html.matchAll(/<style\b[^>]*>(.*?)<\/style>/gs)].map((hit) => hit[1] ?? '');
-}
-
-/**
- * Tags outside comments, scripts and styles. Astro escapes `<` in all text, so this suffices.
- * Every test process reads all pages, which takes about 60% longer with node-html-parser.
- */
-function parseTags(html) {
-  const text = html
-    .replace(/<!--.*?-->/gs, '')
-    .replace(/(<(script|style)\b[^>]*>).*?<\/\2>/gs, '$1');
-  const tag =
-    /<([a-zA-Z][\w-]*)((?:\s+[^\s=>"'/]+(?:\s*=\s*(?:"[^"]*"|'[^']*'|[^\s>]+))?)*)\s*\/?>/g;
-  return [...text.matchAll(tag)].map(([, name = '', rest = '']) => ({
-    name: name.toLowerCase(),
-    attributes: parseAttributes(rest),
-  }));
-}
-
-/** @returns {Record<string, string | undefined>} */
-function parseAttributes(text) {
-  const attribute = /([^\s=>"'/]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+)))?/g;
-  const pairs = [...text.matchAll(attribute)].map((hit) => {
-    return [(hit[1] ?? '').toLowerCase(), unescape(hit[2] ?? hit[3] ?? hit[4] ?? '')];
-  });
-  return Object.fromEntries(pairs);
-}
-
-function unescape(text) {
-  const named = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
-  return text.replace(/&(#x?[\da-f]+|\w+);/gi, (whole, code) => {
-    if (code[0] !== '#') return named[code] ?? whole;
-    const hex = code[1] === 'x';
-    return String.fromCodePoint(Number.parseInt(code.slice(hex ? 2 : 1), hex ? 16 : 10));
-  });
 }
 
 /** @returns {value is string} */

@@ -1,8 +1,12 @@
 // Works out which scripts a page downloads, by following the imports in the built files.
 // tests/browser/loading.full.spec.ts compares the result with a real visit.
 import { readFileSync } from 'node:fs';
+import type { HTMLElement } from 'node-html-parser';
 import { oncePerBuild } from '../../src/curriculum/once-per-build.ts';
+import { parseHtml } from '../../src/ui/edit-html.ts';
 import { allImportsOf, importsOf } from './built-site.mjs';
+
+const SCRIPT_ATTRIBUTES = ['src', 'component-url', 'renderer-url', 'data-worker'];
 
 /** The chunks that every chapter imports on its way to the first answer, by name. */
 const LAB_CHUNKS = ['screen', 'mount-lab'];
@@ -22,17 +26,19 @@ export type Chapter = keyof typeof chapters;
  * The scripts that a page loads up front, as paths like `_astro/page.js`.
  * @param site the built site's folder, ending in `/`
  */
-export function initialScripts(site: string, html: string): string[] {
-  const attributes =
-    /\b(?:src|component-url|renderer-url|data-worker)="[^"]*\/(_astro\/[^"]+\.js)"/g;
-  const named = [...html.matchAll(attributes)].map(([, file = '']) => file);
+export function initialScripts(site: string, page: HTMLElement): string[] {
+  const named = page
+    .querySelectorAll('script, astro-island')
+    .flatMap(({ attrs }) =>
+      SCRIPT_ATTRIBUTES.flatMap((name) => /_astro\/.+\.js$/.exec(attrs[name] ?? '')?.[0] ?? []),
+    );
   return withImports(site, named);
 }
 
 /** The scripts that a chapter and its worker request before the first command's output shows. */
 export function firstAnswerScripts(site: string, chapter: Chapter): string[] {
   const { chunks, modules } = chapters[chapter];
-  let files = initialScripts(site, readFileSync(`${site}${chapter}/index.html`, 'utf8'));
+  let files = initialScripts(site, parseHtml(readFileSync(`${site}${chapter}/index.html`, 'utf8')));
   const follow = (what: string, find: (code: string) => string | undefined): void => {
     const found = files.map((file) => find(readFileSync(site + file, 'utf8'))).find(Boolean);
     if (!found) {

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { parseHtml } from '../../src/ui/edit-html.ts';
 import { dist, readPages } from '../build/built-site.mjs';
 import { firstAnswerScripts, initialScripts, type Chapter } from '../build/page-scripts.ts';
 
@@ -42,7 +43,9 @@ function heaviestTextPage(): Omit<Download, 'limitKb'> {
     .map(({ address, html }) => ({
       name: `JavaScript of the heaviest text page, ${address} (gzip)`,
       files: [
-        ...initialScripts(dist, html).map((file) => weigh(file, readFileSync(dist + file))),
+        ...initialScripts(dist, parseHtml(html)).map((file) =>
+          weigh(file, readFileSync(dist + file)),
+        ),
         weigh('inline scripts', inlineScripts(html)),
       ],
     }));

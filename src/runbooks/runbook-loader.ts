@@ -2,12 +2,11 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Loader, LoaderContext } from 'astro/loaders';
+import { HtmlEditor } from '../ui/edit-html.ts';
 import { insertFields } from './page/format-field.ts';
 import { formatSections, readRunbooks, RUNBOOK_FOLDER, type Runbook } from './runbooks.ts';
 
 type Rendered = Awaited<ReturnType<LoaderContext['renderMarkdown']>>;
-
-const HEADING = /(?:<div class="sl-heading-wrapper[^>]*>)?<h[23] id="([^"]+)"/g;
 
 export const runbookLoader: Loader = {
   name: 'quorate:runbooks',
@@ -38,12 +37,22 @@ function withAnchors({ html, metadata }: Rendered, { sections }: Runbook): Rende
   const headings = metadata?.headings ?? [];
   const anchors = new Map(headings.map(({ slug }, at) => [slug, sections[at]!.anchor]));
   const rename = (slug: string): string => anchors.get(slug) ?? slug;
-  const keepFormer = (heading: string, anchor: string): string => {
-    const former = sections.find((section) => section.anchor === anchor)?.formerAnchors ?? [];
-    return former.map((id) => `<span id="${id}"></span>`).join('') + heading;
-  };
+  const page = new HtmlEditor(html);
+  for (const link of page.select('a[href^="#"]')) {
+    page.setAttribute(link, 'href', `#${rename(link.getAttribute('href')!.slice(1))}`);
+  }
+  for (const heading of page.select(':is(h2, h3, h4, h5, h6)[id]')) {
+    const anchor = rename(heading.id);
+    page.setAttribute(heading, 'id', anchor);
+    for (const id of sections.find((one) => one.anchor === anchor)?.formerAnchors ?? []) {
+      page.insertBefore(
+        heading.closest('.sl-heading-wrapper') ?? heading,
+        `<span id="${id}"></span>`,
+      );
+    }
+  }
   return {
-    html: html.replaceAll(/(?<= id="| href="#)[^"]+/g, rename).replaceAll(HEADING, keepFormer),
+    html: page.toString(),
     metadata: {
       ...metadata,
       headings: headings.map((one) => ({ ...one, slug: rename(one.slug) })),

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { dist, readPages } from '../../scripts/build/built-site.mjs';
-import { extractDiagrams } from '../../scripts/build/plugins/diagram-files.mjs';
+import { extractDiagrams } from '../../scripts/build/plugins/diagram-files.ts';
+import { HtmlEditor } from '../../src/ui/edit-html.ts';
 
 function labelsOf(markup: string): string[] {
   const [svg = ''] = markup.split('</svg>');
@@ -31,8 +32,10 @@ test('every figure links to a self-contained file with the same labels', () => {
 
 test('links include the base path, and figures with one name get separate files', () => {
   const link = (svg: string): string =>
-    `<a href="data:image/svg+xml;base64,${btoa(svg)}" download="ring.svg">`;
-  const { html, files } = extractDiagrams(link('a') + link('b'), 'team/x/index.html', '/k8s/');
+    `<a href="data:image/svg+xml;base64,${btoa(svg)}" download="ring.svg"></a>`;
+  const page = new HtmlEditor(link('a') + link('b'));
+  const files = extractDiagrams(page, 'team/x/index.html', '/k8s/');
+  const html = page.toString();
   expect(html).toContain('href="/k8s/diagrams/team/x/ring.svg"');
   expect(html).toContain('href="/k8s/diagrams/team/x/ring-2.svg"');
   expect(String(files.get('diagrams/team/x/ring-2.svg'))).toBe('b');

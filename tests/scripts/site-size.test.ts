@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../scripts/build/built-site.mjs';
 import { linkStyles } from '../../scripts/build/plugins/shared-styles.ts';
+import { HtmlEditor } from '../../src/ui/edit-html.ts';
 import { checkSite } from '../../scripts/check/sizes.ts';
 
 test('a site’s size includes its compressed copies', () => {
@@ -28,8 +29,9 @@ test('pages share a file for a long style in their head, linked in its place', (
   const css = 'a{color:red}'.repeat(400);
   const pageWith = (sheet: string): string =>
     `<head><style>b{}</style>${sheet}<style>i{}</style></head><style>${css}</style>`;
-  const files = new Map<string, string>();
-  const pages = [1, 2].map(() => linkStyles(pageWith(`<style>${css}</style>`), '/k8s/', files));
+  const editors = [1, 2].map(() => new HtmlEditor(pageWith(`<style>${css}</style>`)));
+  const files = new Map(editors.flatMap((page) => [...linkStyles(page, '/k8s/')]));
+  const pages = editors.map(String);
   expect([...files.values()]).toEqual([css]);
   const linked = pageWith(`<link rel="stylesheet" href="/k8s/${[...files.keys()][0]}">`);
   expect(pages).toEqual([linked, linked]);

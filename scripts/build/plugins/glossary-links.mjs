@@ -1,22 +1,12 @@
 // Gives each `/glossary/#term` link a tooltip with the term's definition from the glossary's page.
 // src/styles/glossary.css shows it, so pages need no script for this.
 import { markdownToHast } from 'satteri';
-import { readPageSource } from '../../../src/curriculum/page-files.ts';
+import { parseHtml } from '../../../src/ui/edit-html.ts';
 
 const LINK = /^\/glossary\/?#(.+)$/;
 const HEADING = /^h[1-6]$/;
 
 /** @typedef {Map<string, import('hast').ElementContent[]>} Definitions */
-
-/**
- * Must come before `textLinks`, which adds the base path to links.
- * @returns {import('astro').AstroIntegration}
- */
-export function glossaryLinks() {
-  const step = () => addDefinitions(() => parseGlossary(readPageSource('glossary')));
-  const add = ({ config }) => void config.markdown.processor.options.hastPlugins.push(step);
-  return { name: 'quorate:glossary-links', hooks: { 'astro:config:setup': add } };
-}
 
 /**
  * Maps each anchor to the paragraph under its heading. It's empty for a heading that only groups
@@ -28,7 +18,11 @@ export function parseGlossary(source) {
   const definitions = new Map();
   let aliases = [];
   blocks.forEach((block, at) => {
-    aliases.push(...[...textOf(block).matchAll(/<a id="([^"]+)"/g)].map(([, id]) => id));
+    aliases.push(
+      ...parseHtml(textOf(block))
+        .querySelectorAll('a[id]')
+        .map(({ id }) => id),
+    );
     if (!HEADING.test(block.tagName)) return;
     const next = blocks[at + 1];
     const isDefined = next?.tagName === 'p' && !textOf(next).startsWith('<');

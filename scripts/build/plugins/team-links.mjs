@@ -4,10 +4,13 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { teamFolder } from '../../../src/curriculum/team-folder.ts';
 
 /** @returns {import('astro').AstroIntegration} */
 export function teamLinks() {
   const warn = async ({ dir, logger }) => {
+    // Loading the incidents loads the simulator.
+    if (!existsSync(teamFolder)) return;
     const { allIncidents } = await import('../../../labs/incidents/index.ts');
     const site = fileURLToPath(dir);
     const findings = [...checkTeamLinks(site), ...checkIncidentLinks(site, allIncidents())];

@@ -1,19 +1,6 @@
 // The links of the text. Authors write `/quorum/`, wherever the site will stand; when it is built
 // to stand below a path, this step puts the path before them. Components ask src/link-to.ts.
 
-/** @returns {import('astro').AstroIntegration} */
-export function textLinks() {
-  return {
-    name: 'quorate:text-links',
-    hooks: {
-      'astro:config:setup': ({ config }) => {
-        // Where Starlight adds its own steps, too.
-        config.markdown.processor.options.hastPlugins.push(belowPath(config.base));
-      },
-    },
-  };
-}
-
 /** A step of Sätteri, Astro's Markdown processor: for links, and for `href`s of components. */
 export function belowPath(base) {
   const path = base.replace(/\/$/, '');

@@ -31,16 +31,17 @@ const ENTRY_LEVELS: Partial<Record<Kind, number>> = { Glossary: 3, Troubleshooti
  * @param article the HTML of a chapter's article, whose text is indexed in place of the lab's
  */
 export function readDocuments(address: string, html: string, article?: string): SearchDocument[] {
+  const root = parsePage(html, article === undefined ? [] : ['main']);
   // Starlight leaves the attribute out for `pagefind: false`, and a forwarding page has no `main`.
-  const source = /<main\b[^>]*\bdata-pagefind-body\b.*<\/main>/s.exec(html)?.[0];
-  if (source === undefined) return [];
-  const indexed = /<main\b.*<\/main>/s.exec(article ?? '')?.[0] ?? source;
-  const main = parse(indexed, { blockTextElements: { script: true, style: true, svg: false } });
+  const own = root.querySelector('main[data-pagefind-body]');
+  if (!own) return [];
+  const main = parsePage(article ?? '').querySelector('main') ?? own;
   const kind = KINDS.find(([pattern]) => pattern.test(address))?.[1] ?? 'Chapter';
   const title = main.querySelector('h1')?.text.trim() ?? address;
-  const meta = parse(/<meta name="description" content="[^"]*"/.exec(html)?.[0].concat('>') ?? '');
+  const meta = root.querySelector('meta[name=description]');
   // Every incident has the same description.
-  const about = kind === 'Incident' ? '' : meta.querySelector('meta')?.getAttribute('content');
+  const about = kind === 'Incident' ? '' : meta?.getAttribute('content');
+  const shortTitles = kind === 'Answer' ? readShortTitles(root) : [];
 
   const page = { url: address, title, description: about ?? '', sections: [] as PageSection[] };
   const drafts = [page];
@@ -54,7 +55,6 @@ export function readDocuments(address: string, html: string, article?: string): 
       (section.level > entryLevel ? drafts.at(-1)! : page).sections.push(section);
     }
   }
-  const shortTitles = kind === 'Answer' ? readShortTitles(html) : [];
   return drafts.map((draft) => ({
     ...draft,
     kind,
@@ -65,9 +65,15 @@ export function readDocuments(address: string, html: string, article?: string): 
 }
 
 /** The sidebar words a quick answer's question in a second way. */
-function readShortTitles(html: string): string[] {
-  const links = html.match(/<a\b[^>]*\baria-current="page".*?<\/a>/gs) ?? [];
-  return [...new Set(links.map((link) => parse(link).text.trim()))];
+function readShortTitles(root: HTMLElement): string[] {
+  return [...new Set(root.querySelectorAll('a[aria-current=page]').map(({ text }) => text.trim()))];
+}
+
+/** Drawings are half of the markup, and search leaves them out, like the `skipped` tags. */
+function parsePage(html: string, skipped: readonly string[] = []): HTMLElement {
+  const dropped = Object.fromEntries(['style', 'svg', ...skipped].map((tag) => [tag, false]));
+  const blockTextElements = { script: true, ...dropped };
+  return parse(html, { blockTextElements, parseNoneClosedTags: true });
 }
 
 function readSections(main: HTMLElement, kind: Kind): PageSection[] {

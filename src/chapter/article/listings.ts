@@ -4,10 +4,9 @@ import { diffArrays } from 'diff';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { LessonText, StepText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { editHtml } from '../../ui/edit-html.ts';
 
 const UNFOLDED_LINES_MAX = 40;
-/** What OpenFile.astro renders. */
-const OPEN_FILE = /<div [^>]*\bdata-listing="([^"]+)".*?<\/div>/gs;
 const SOLUTION = /solutions\/[\w-]+\.ts/g;
 /** Comments that tell the lab's reader what to edit. */
 const SCAFFOLDING =
@@ -22,9 +21,13 @@ const GAP: Line = { text: '…', isNew: false };
 
 /** Replaces each `OpenFile`. That of *Your turn* is the reader's own file, so it's left out. */
 export function showFiles(html: string, lesson: LessonText, step: StepText): string {
-  return html.replace(OPEN_FILE, (_, path: string) =>
-    step.isUnguided ? '' : formatListing(path, lesson, step),
-  );
+  if (!html.includes('data-listing')) return html;
+  return editHtml(html, (page) => {
+    for (const button of page.select('div[data-listing]')) {
+      const path = button.getAttribute('data-listing')!;
+      page.replace(button, step.isUnguided ? '' : formatListing(path, lesson, step));
+    }
+  });
 }
 
 /** The solution files that an explanation names. */

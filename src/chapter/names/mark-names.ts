@@ -1,5 +1,6 @@
 /* Marks the names in a page's HTML during the build, and leaves every other byte as it is. */
-import { HTMLElement, parse, type Node } from 'node-html-parser';
+import { HTMLElement, type Node } from 'node-html-parser';
+import { HtmlEditor } from '../../ui/edit-html.ts';
 import { NameFinder, nameAttributes, type Vocabulary } from './find-names.ts';
 
 const SKIPPED_TAGS =
@@ -16,10 +17,11 @@ const SKIPPED = [
 ].join();
 const ARTICLE_PARTS = ['q-opening', 'q-section'];
 
-type Edit = readonly [from: number, to: number, html: string];
+type Edit = readonly [replaced: Node, html: string];
 
 export function markNames(html: string, vocabulary: Vocabulary): string {
-  const root = parse(html).querySelector('.sl-markdown-content');
+  const page = new HtmlEditor(html);
+  const root = page.root.querySelector('.sl-markdown-content');
   if (root === null) return html;
   const skipped = new Set(root.querySelectorAll(SKIPPED));
   const isArticle = root.querySelector('.q-article') !== null;
@@ -40,40 +42,35 @@ export function markNames(html: string, vocabulary: Vocabulary): string {
     const own = startFinder(node) ?? finder;
     return node.childNodes.flatMap((child) => visit(child, own));
   };
-  let end = 0;
-  const pieces = visit(root, undefined).map(([from, to, replacement]) => {
-    const piece = html.slice(end, from) + replacement;
-    end = to;
-    return piece;
-  });
-  return pieces.join('') + html.slice(end);
+  for (const edit of visit(root, undefined)) page.replace(...edit);
+  return page.toString();
 }
 
 /** The subjects that the labels of a section's diagrams name. */
 function findDrawn(section: HTMLElement, vocabulary: Vocabulary): Set<string> {
   const finder = new NameFinder(vocabulary);
-  const labels = section.querySelectorAll('svg text').map(({ text }) => text);
+  const labels = section.querySelectorAll('svg:not(noscript svg) text').map(({ text }) => text);
   // A workload is named by one word of its pod's label.
   const names = labels.flatMap((label) => [label, ...label.split(/[^\w-]+/)]);
   return new Set(names.flatMap((name) => finder.match(name) ?? []));
 }
 
-function markProse({ range: [from, to], rawText }: Node, finder: NameFinder): Edit[] {
-  const parts = finder.split(rawText);
+function markProse(text: Node, finder: NameFinder): Edit[] {
+  const parts = finder.split(text.rawText);
   if (parts.length === 1) return [];
   const marked = parts.map((one) => (typeof one === 'string' ? one : wrap(one.text, one.subject)));
-  return [[from, to, marked.join('')]];
+  return [[text, marked.join('')]];
 }
 
 function markWhole(element: HTMLElement, finder: NameFinder): Edit[] {
   const linked = finder.matchLink(element.getAttribute('href') ?? '');
-  if (linked !== undefined) return [[...element.range, wrap(element.innerHTML, linked)]];
+  if (linked !== undefined) return [[element, wrap(element.innerHTML, linked)]];
   const subject = finder.match(element.text);
   if (subject === undefined) return [];
   // The innermost text, so that the icon stays on the same line as code.
   let inner: Node = element;
   while (inner.childNodes.length === 1) inner = inner.childNodes[0]!;
-  return [[...inner.range, wrap(inner.toString(), subject)]];
+  return [[inner, wrap(inner.toString(), subject)]];
 }
 
 function wrap(html: string, subject: string): string {

@@ -1,14 +1,13 @@
 /* Reads the questions of a rendered page, as Choice.astro writes them. */
-import { parse, type HTMLElement } from 'node-html-parser';
+import { HTMLElement, type Node } from 'node-html-parser';
+import { parseHtml } from '../../ui/edit-html.ts';
 import type { PageQuestion } from './page-question.ts';
 
 export function parseHtmlQuestions(html: string): PageQuestion[] {
   if (!html.includes('<q-choice')) return [];
   const questions: PageQuestion[] = [];
   let heading: string | undefined;
-  // A team's page may leave out end tags.
-  const page = parse(html, { parseNoneClosedTags: true });
-  for (const element of page.querySelectorAll('h2[id], q-choice')) {
+  for (const element of parseHtml(html).querySelectorAll('h2[id], q-choice')) {
     if (element.tagName === 'H2') heading = element.id;
     else questions.push(toQuestion(element, heading));
   }
@@ -40,6 +39,12 @@ function storedTextOf(label: HTMLElement): string {
   return label.querySelector('input')!.getAttribute('data-stored') ?? label.text.trim();
 }
 
-function textOf({ innerHTML }: HTMLElement): string {
-  return parse(innerHTML.replace(/<\/?code\b[^>]*>/g, '`')).text.trim();
+function textOf(element: HTMLElement): string {
+  return withBackticks(element).trim();
+}
+
+function withBackticks(node: Node): string {
+  if (!(node instanceof HTMLElement) || node.rawTagName === 'br') return node.text;
+  const text = node.childNodes.map(withBackticks).join('');
+  return node.rawTagName === 'code' ? `\`${text}\`` : text;
 }

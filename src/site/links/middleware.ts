@@ -6,16 +6,21 @@ import type { MiddlewareHandler } from 'astro';
 import { getCollection } from 'astro:content';
 import { readArticleChapters } from '../../chapter/article/chapters.ts';
 import { linkTo } from '../../link-to.ts';
-import { withoutHeadingIcons } from '../heading-links.ts';
+import { HtmlEditor } from '../../ui/edit-html.ts';
 import { markVerbatim } from '../mark-verbatim.ts';
 import { isForReading, keepReading, markExternalLinks, type LabPages } from './link-rules.ts';
 
 export const markPage: MiddlewareHandler = async ({ url }, next) => {
   const response = await next();
   if (!response.headers.get('content-type')?.startsWith('text/html')) return response;
-  const html = markVerbatim(markExternalLinks(withoutHeadingIcons(await response.text())));
+  const page = new HtmlEditor(await response.text());
+  // Starlight repeats this icon beside every heading. heading-links.css draws it instead.
+  page.remove('span.sl-anchor-icon > svg');
+  markExternalLinks(page);
+  markVerbatim(page);
   const slug = url.pathname.slice(linkTo('/').length).replace(/\/$/, '');
-  return new Response(isForReading(slug) ? keepReading(html, await readLabs()) : html, response);
+  if (isForReading(slug)) keepReading(page, await readLabs());
+  return new Response(page.toString(), response);
 };
 
 async function readLabs(): Promise<LabPages> {

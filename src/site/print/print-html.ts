@@ -1,28 +1,60 @@
+import type { HTMLElement } from 'node-html-parser';
+import { editHtml, type HtmlEditor } from '../../ui/edit-html.ts';
+
+const ID_ATTRIBUTES = ['id', 'for', 'aria-labelledby', 'aria-describedby'];
+
 /**
  * Converts a page's HTML into a chapter of the single print document. It removes interactive
  * elements, expands every answer, and points links to included pages at the document itself.
  * A key figure keeps only its wide layout, which saves megabytes.
  *
  * Ids are prefixed with the slug to keep them unique. Headings lose theirs, because a heading's
- * permalink belongs to the original page. Only markup that Astro generates is supported.
+ * permalink belongs to the original page.
  */
 export function toPrintHtml(html: string, slug: string, slugs: readonly string[]): string {
-  return html
-    .replace(/<(script|template)\b.*?<\/\1>/gs, '')
-    .replace(/<svg\b[^>]*"q-diagram is-narrow".*?<\/svg>/gs, '')
-    .replaceAll('"q-diagram is-wide"', '"q-diagram"')
-    .replace(/<a class="sl-anchor-link".*?<\/a>/gs, '')
-    .replace(/<a href="#diagram:[^>]*>(.*?)<\/a>/gs, '$1')
-    .replace(/<p\b[^>]*\bprint:hidden\b.*?<\/p>/gs, '')
-    .replace(/<h([2-5]) id="([^"]+)">/g, '<span id="$2"></span><h$1>')
-    .replace(/<(\/?)h([2-5])\b/g, (_, end: string, level: string) => `<${end}h${Number(level) + 1}`)
-    .replace(/<input type="radio"[^>]*>/g, '<span aria-hidden="true">○</span>')
-    .replace(/<details\b(?![^>]* open\b)/g, '<details open')
-    .replace(/<(\/?)q-(choice|quiz|run)\b/g, '<$1div')
-    .replace(/ (?:role="status"|aria-live="polite")/g, '')
-    .replace(/ (id|for|aria-labelledby|aria-describedby)="([^"]+)"/g, ` $1="${slug}-$2"`)
-    .replaceAll('="url(#', `="url(#${slug}-`)
-    .replace(/ href="([^"]*)"/g, (_, href: string) => ` href="${rewriteLink(href, slug, slugs)}"`);
+  return editHtml(html, (page) => {
+    page.remove('script, template, svg.q-diagram.is-narrow, a.sl-anchor-link');
+    for (const element of page.root.getElementsByTagName('*')) {
+      prefixIds(page, element, slug, slugs);
+      makeStatic(page, element, slug);
+    }
+  });
+}
+
+function prefixIds(
+  page: HtmlEditor,
+  element: HTMLElement,
+  slug: string,
+  slugs: readonly string[],
+): void {
+  for (const [name, raw] of Object.entries(element.rawAttributes)) {
+    if (!raw) continue;
+    const value = (): string => element.getAttribute(name)!;
+    if (ID_ATTRIBUTES.includes(name)) page.setAttribute(element, name, `${slug}-${value()}`);
+    else if (name === 'href') page.setAttribute(element, name, rewriteLink(value(), slug, slugs));
+    else if (raw.startsWith('url(#'))
+      page.setAttribute(element, name, value().replace('#', `#${slug}-`));
+  }
+}
+
+function makeStatic(page: HtmlEditor, element: HTMLElement, slug: string): void {
+  const { classList, id, rawAttributes: attributes, rawTagName: tag } = element;
+  if (attributes['role'] === 'status') page.setAttribute(element, 'role', false);
+  if (attributes['aria-live'] === 'polite') page.setAttribute(element, 'aria-live', false);
+
+  if (/^h[2-5]$/.test(tag)) {
+    page.rename(element, `h${Number(tag[1]) + 1}`);
+    if (Object.keys(attributes).join() !== 'id') return;
+    page.setAttribute(element, 'id', false);
+    page.insertBefore(element, `<span id="${slug}-${id}"></span>`);
+  } else if (/^q-(?:choice|quiz|run)$/.test(tag)) page.rename(element, 'div');
+  else if (tag === 'details') page.setAttribute(element, 'open', true);
+  else if (tag === 'p' && classList.contains('print:hidden')) page.replace(element, '');
+  else if (tag === 'a' && attributes['href']?.startsWith('#diagram:')) page.unwrap(element);
+  else if (tag === 'svg' && classList.contains('is-wide'))
+    page.setAttribute(element, 'class', 'q-diagram');
+  else if (attributes['type'] === 'radio')
+    page.replace(element, '<span aria-hidden="true">○</span>');
 }
 
 /** Rewrites a link as an anchor in the print document, if its target is included. */

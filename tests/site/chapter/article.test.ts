@@ -168,5 +168,5 @@ test('a team’s page named “read” isn’t an article', () => {
 test('the reading time leaves out folds, tooltips and labels', () => {
   const words = 'word '.repeat(400);
   const unseen = `<details>${words}</details><span hidden>${words}</span><svg>${words}</svg>`;
-  expect(countReadingMinutes(`<p>${words}</p>${unseen}`)).toBe(2);
+  expect(countReadingMinutes(parse(`<p>${words}</p>${unseen}`))).toBe(2);
 });

@@ -3,6 +3,7 @@ import { parse, type HTMLElement } from 'node-html-parser';
 import { expect, test } from 'vitest';
 import { readPages } from '../../../scripts/build/built-site.mjs';
 import { keepReading, markExternalLinks } from '../../../src/site/links/link-rules.ts';
+import { editHtml } from '../../../src/ui/edit-html.ts';
 
 const pages = readPages();
 const addressesWith = (text: string): string[] =>
@@ -72,12 +73,12 @@ test.each([
   ['<a title="a > b" href="//a.example">', '<a title="a > b" href="//a.example" rel="external">'],
   ['<a href="/?from=https://a.example">', '<a href="/?from=https://a.example">'],
 ])('%s becomes %s', (before, after) => {
-  expect(markExternalLinks(`${before}text</a>`)).toBe(`${after}text</a>`);
+  expect(editHtml(`${before}text</a>`, markExternalLinks)).toBe(`${after}text</a>`);
 });
 
 test('a link in a script is left alone', () => {
   const script = `<script>show('<a href="https://a.example/">text</a>')</script>`;
-  expect(markExternalLinks(script)).toBe(script);
+  expect(editHtml(script, markExternalLinks)).toBe(script);
 });
 
 test.each([
@@ -91,7 +92,8 @@ test.each([
   ['/reference/etcd/', 'etcd', 'href="/reference/etcd/"'],
 ])('for a reader, a link to %s that says “%s” gets %s', (href, text, attributes) => {
   const known = { all: ['etcd', 'playground'], withArticle: ['etcd'] };
-  expect(keepReading(`<main><a href="${href}">${text}</a></main>`, known)).toBe(
+  const html = `<main><a href="${href}">${text}</a></main>`;
+  expect(editHtml(html, (page) => keepReading(page, known))).toBe(
     `<main><a ${attributes}>${text}</a></main>`,
   );
 });

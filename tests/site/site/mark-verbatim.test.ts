@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { markVerbatim } from '../../../src/site/mark-verbatim.ts';
+import { editHtml } from '../../../src/ui/edit-html.ts';
 
-const mark = (html: string): string => markVerbatim(`<main>${html}</main>`).slice(6, -7);
+const mark = (html: string): string => editHtml(`<main>${html}</main>`, markVerbatim).slice(6, -7);
 const kept = (name: string): string => `<span translate="no">${name}</span>`;
 
 test('marks the names of hosts and programs in a sentence', () => {

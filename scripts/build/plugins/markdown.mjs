@@ -1,15 +1,35 @@
-// Adds the page's file name to a syntax error, such as an unclosed tag or brace. Astro's Markdown
-// processor gives only the line.
+// Adds the course's steps to Sätteri, Astro's Markdown processor, after those of Starlight.
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { readPageSource } from '../../../src/curriculum/page-files.ts';
+import { isShortCode } from '../../../src/ui/code-span.ts';
+import { addDefinitions, parseGlossary } from './glossary-links.mjs';
+import { belowPath } from './text-links.mjs';
+
+/** Marks code that fits into any line, which site.css keeps in one piece with its punctuation. */
+const shortCode = {
+  name: 'quorate:short-code',
+  element: {
+    filter: ['code'],
+    visit(node, context) {
+      if (isShortCode(context.textContent(node))) context.setProperty(node, 'data-short', '');
+    },
+  },
+};
 
 /** @returns {import('astro').AstroIntegration} */
-export function pageFaults() {
+export function markdownSteps() {
   return {
-    name: 'quorate:page-faults',
+    name: 'quorate:markdown',
     hooks: {
       'astro:config:setup': ({ config }) => {
         const { processor } = config.markdown;
+        processor.options.hastPlugins.push(
+          // It looks for links that don't have the base path yet.
+          () => addDefinitions(() => parseGlossary(readPageSource('glossary'))),
+          belowPath(config.base),
+          shortCode,
+        );
         const create = processor.createMdxRenderer;
         processor.createMdxRenderer = async (...options) => {
           const renderer = await create(...options);
@@ -23,7 +43,7 @@ export function pageFaults() {
   };
 }
 
-/** Wraps the processor, so that a syntax error gives its file and line. */
+/** Adds the page's file name to a syntax error, for which the processor gives only the line. */
 function withFileAndLine(process, root) {
   return async (text, file, head) => {
     try {
