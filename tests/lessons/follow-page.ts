@@ -1,4 +1,5 @@
 /* Tests a page that has `Step` and `Run` tags, as `test:lab` does for a team. */
+import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { StepResult } from '../../labs/host/protocol/protocol.ts';
 import type { Session } from '../../labs/host/session.ts';
@@ -22,10 +23,12 @@ const DIAGRAM_STEPS: Readonly<Record<string, readonly string[]>> = { leases: ['h
 export async function findPageFaults(page: Chapter, pauseS: number): Promise<string[]> {
   const lesson = findLesson(page.lab)!;
   const session = await openSession({ lesson: onTeamPage(lesson, page.markedSteps) });
+  // A check that runs a command needs a moment, which even the fastest reader leaves it.
+  const pauseMinS = lesson.expectations?.some((one) => 'run' in one) ? 2 : 0;
   // Undoing a failure opens its task again, which would hide the task that the page left out.
   const furthest = new Map<string, StepResult>();
   const faults = page.actions.flatMap((action) => {
-    const found = followText(session, [action], pauseS);
+    const found = followText(session, [action], Math.max(pauseS, pauseMinS));
     // A step stays passed, as it does for a reader, even if later commands undo its result.
     for (const result of session.checkSteps()) {
       const best = furthest.get(result.id)?.tasksDone ?? 0;
@@ -33,8 +36,10 @@ export async function findPageFaults(page: Chapter, pauseS: number): Promise<str
     }
     return found;
   });
+  session.runTo(session.nowUs + pauseMinS * SECOND);
+  const isOwn = page.lab.startsWith('team/') || lesson.tasksDone === undefined;
   const steps = session.lesson.words.steps.filter(
-    ({ id }) => lesson.tasksDone === undefined || page.markedSteps?.includes(id),
+    ({ id }) => isOwn || page.markedSteps?.includes(id),
   );
   const task = steps.find(({ isUnguided }) => isUnguided);
   for (const result of session.checkSteps()) {

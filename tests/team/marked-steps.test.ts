@@ -38,6 +38,8 @@ test('a page without markers, and a team’s own lab, need every step', () => {
   const { tasksDone: _, ...own } = inOrder;
   expect(onTeamPage(inOrder, [])).toBe(inOrder);
   expect(onTeamPage(own, MARKED)).toBe(own);
+  const declared = { ...inOrder, words: { ...inOrder.words, id: 'team/ours' } };
+  expect(onTeamPage(declared, MARKED).optionalSteps).toEqual([]);
   const outline = outlineLab(quorum.words);
   expect(withOnlyMarked(outline, []).guided).toEqual(outline.guided);
   expect(withOnlyMarked({ ...outline, id: 'team/ours' }, MARKED).guided).toEqual(outline.guided);

@@ -17,7 +17,7 @@ export function checklistStep(step: Checklist): StepText {
     hints: [
       tasks[0]!.hint,
       tasks.flatMap(({ hint, moreHints = [] }) => [hint, ...moreHints]).join(' '),
-      ...(listed ? [`The commands are ${listed}.`] : []),
+      listed ? `The commands are ${listed}.` : 'This step needs no command.',
     ],
     solution,
   };
