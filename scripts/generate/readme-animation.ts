@@ -17,6 +17,7 @@ import { joinWires, listWires, stopShort } from '../../src/diagram/traffic/index
 import { demoFigure, FRONT_PAGE_DEMO } from '../../src/figures/scenes/scenes.ts';
 
 export const ANIMATION_FILE = 'docs/quorum-loss.svg';
+const NOTE = '<!-- `npx node scripts/generate/readme-animation.ts` writes this file. -->';
 
 const TITLE = 'A cluster loses two of its three control-plane nodes, and its shop keeps serving';
 const DRAWING_WIDTH = 620;
@@ -237,7 +238,7 @@ export async function drawAnimation(): Promise<string> {
     formatElement('rect', { ...card, ...colors }),
     formatElement('g', { transform: `translate(${PADDING} ${PADDING})` }, drawing),
   ];
-  return `${formatElement('svg', header, content.join('\n'))}\n`;
+  return `${NOTE}\n${formatElement('svg', header, content.join('\n'))}\n`;
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

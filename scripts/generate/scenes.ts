@@ -3,7 +3,7 @@
 // `npm run scenes -- --edited` does so for the lessons whose scenes are out of date.
 import { globSync, rmSync } from 'node:fs';
 import { normalize } from 'node:path';
-import { checkHashFile, readText } from '../../src/figures/scenes/hash-file.ts';
+import { readText } from '../../src/figures/scenes/hash-file.ts';
 import { committedFileOf, labHashOf, readCommitted } from '../../src/figures/scenes/scene-cache.ts';
 import { formatScenes, parseScenes } from '../../src/figures/scenes/scene-file.ts';
 import { checkMarks } from './scenes/check-marks.ts';
@@ -20,9 +20,6 @@ if (unknown !== undefined) {
   console.error(`Available labs: ${[...new Set(all.map(labOfKey))].join(', ')}`);
   process.exit(2);
 }
-
-const damage = checkHashFile();
-if (damage) console.log(`${damage} Writing it again.`);
 
 const keys = all.filter(
   (key) =>

@@ -52,6 +52,7 @@ test('nothing that builds the site or runs a lab imports a test tool', () => {
       'scripts/build/astro.mjs',
       'scripts/generate/scenes.ts',
       'scripts/build/scenes/worker.ts',
+      'scripts/build/search/search-index.ts',
     ],
     ...globSync('{src,labs}/**/*.{ts,tsx,astro}').filter((file) => !file.endsWith('.test.ts')),
   ]);

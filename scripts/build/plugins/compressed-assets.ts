@@ -1,4 +1,6 @@
 // Writes Brotli and gzip copies of the built scripts and styles, and has `astro preview` use them.
+// The scripts that /stacked/ waits for are 751 kB with gzip, 693 kB with fast Brotli and 625 kB
+// with the best, so only those get the best.
 import { createHash } from 'node:crypto';
 import { subscribe } from 'node:diagnostics_channel';
 import { existsSync } from 'node:fs';

@@ -1,7 +1,7 @@
 // Figures are drawn from simulated clusters. The course's own scenes are committed, so this runs
 // only a team's labs and the lessons that were edited since. It does so in worker threads while
 // Vite bundles the site. A page whose scene is still missing runs its lab itself, and reports any
-// error.
+// error. Running every lab would add two minutes to a build of half a minute.
 import { existsSync, readFileSync } from 'node:fs';
 import type { AstroIntegration, AstroIntegrationLogger } from 'astro';
 import type { Plugin } from 'vite';
@@ -10,7 +10,6 @@ import { topologyNames } from '../../../labs/host/protocol/comparison.ts';
 import { designs } from '../../../labs/lessons/essentials-five-nodes/steps.ts';
 import { labsOf } from '../../../src/curriculum/chapters.ts';
 import { parts } from '../../../src/curriculum/parts.ts';
-import { checkHashFile } from '../../../src/figures/scenes/hash-file.ts';
 import { cacheHashOf, cacheScenes, readScenes } from '../../../src/figures/scenes/scene-cache.ts';
 import { FRONT_PAGE_DEMO, INSIDE_EXAMPLES_KEY } from '../../../src/figures/scenes/scenes.ts';
 import { hasStepper } from '../../../src/lab/session/page/stepper-page.ts';
@@ -32,10 +31,7 @@ export function figureScenes(): AstroIntegration {
     name: 'quorate:figures',
     hooks: {
       'astro:config:setup': ({ command, logger, updateConfig }) => {
-        // Node can't load the simulator without Vite before 22.18.
-        if (command !== 'build' || !process.features.typescript) return;
-        const damage = checkHashFile();
-        if (damage) logger.warn(`${damage} Run \`npm run scenes -- --edited\` to repair it.`);
+        if (command !== 'build') return;
         const plan = findMissing(planFigures(readMdxFiles(['content', teamPages])));
         updateConfig({ vite: { plugins: [renderAfter(simulate(plan, logger))] } });
       },

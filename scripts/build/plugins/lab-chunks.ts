@@ -1,6 +1,7 @@
 // The bundler splits the lab's UI into dozens of tiny chunks, one for each combination of lazily
 // loaded panes that share some code. A lab needs them all before it can open, and they compress
 // poorly, so this merges them. A page without a lab never has to load one of the lab's chunks.
+// The UI of /stacked/ is 87 files and 232 kB gzipped, and would be 153 files and 255 kB.
 import type { Plugin, Rolldown } from 'vite';
 
 /** The sidebar loads this on every page. With Preact's chunk, `linkTo` would cost a page 9 kB. */

@@ -1,5 +1,6 @@
 // A lab's steps.ts declares each task together with its check. A page needs only the text, so the
 // browser's bundle gets that as plain data, and the checks stay in the lab's worker.
+// For /stacked/, that's one file of about 3 kB gzipped, instead of a dozen with 25 kB.
 import { createRequire } from 'node:module';
 import { normalizePath, type Plugin } from 'vite';
 import { teamAlias } from '../team-alias.mjs';

@@ -20,15 +20,9 @@ export function formatEntry(file: string, text: string, labHash: string): string
 
 /** The lines that are intact. */
 export function readEntries(): string[] {
-  return readLines().filter((line) => ENTRY.test(line));
-}
-
-/** Describes what's wrong with the file itself, if anything. */
-export function checkHashFile(): string | undefined {
-  if (!existsSync(HASH_FILE)) return `${HASH_FILE} is missing.`;
-  const damaged = readLines().findIndex((line) => line !== '' && !ENTRY.test(line));
-  if (damaged < 0) return undefined;
-  return `${HASH_FILE} is damaged or has a merge conflict, at line ${damaged + 1}.`;
+  return readText(HASH_FILE)
+    .split('\n')
+    .filter((line) => ENTRY.test(line));
 }
 
 /** Reads a file without the BOM and CRLF that an editor may add. A missing file is empty. */
@@ -37,8 +31,4 @@ export function readText(file: string): string {
   return readFileSync(file, 'utf8')
     .replace(/^\uFEFF/, '')
     .replaceAll('\r\n', '\n');
-}
-
-function readLines(): string[] {
-  return readText(HASH_FILE).split('\n');
 }

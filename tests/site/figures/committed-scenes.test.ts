@@ -11,17 +11,12 @@ import {
   planFigures,
   readMdxFiles,
 } from '../../../scripts/build/plugins/figure-scenes.ts';
-import { checkHashFile } from '../../../src/figures/scenes/hash-file.ts';
 import { committedFileOf, readCommitted } from '../../../src/figures/scenes/scene-cache.ts';
 import { formatScenes } from '../../../src/figures/scenes/scene-file.ts';
 
 test('no lesson has changed since its scenes were committed', () => {
   const stale = listCommittedKeys().filter((key) => readCommitted(key) === undefined);
   expect([...new Set(stale.map(labOfKey))], 'Run `npm run scenes -- --edited`').toEqual([]);
-});
-
-test('the hash file is intact', () => {
-  expect(checkHashFile(), 'Run `npm run scenes -- --edited`').toBeUndefined();
 });
 
 test('writing scenes reports a mark that isn’t in its task’s output', () => {

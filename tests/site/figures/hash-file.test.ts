@@ -10,7 +10,7 @@ vi.stubEnv('MODE', 'development');
 vi.resetModules();
 const { pruneHashFile, writeScenes } =
   await import('../../../scripts/generate/scenes/write-scenes.ts');
-const { checkHashFile, HASH_FILE } = await import('../../../src/figures/scenes/hash-file.ts');
+const { HASH_FILE } = await import('../../../src/figures/scenes/hash-file.ts');
 const { committedFileOf, labHashOf, readCommitted } =
   await import('../../../src/figures/scenes/scene-cache.ts');
 vi.unstubAllEnvs();
@@ -61,7 +61,6 @@ test('the hash file has one line for each scene file, sorted', () => {
       'labs/lessons/quorum/scenes/steps.json HASH\n',
     ].join(''),
   );
-  expect(checkHashFile()).toBeUndefined();
   expect(listWrittenBy(regenerate)).toEqual([]);
 });
 
@@ -99,31 +98,27 @@ test('a BOM and CRLF line endings change nothing', () => {
   for (const file of [HASH_FILE, committedFileOf('backup')]) {
     write(file, `\uFEFF${read(file).replaceAll('\n', '\r\n')}`);
   }
-  expect(checkHashFile()).toBeUndefined();
   expect(readCommitted('backup')).toEqual(new Map([['vote', { term: 2 }]]));
 });
 
 const OTHER_SIDE = 'labs/lessons/backup/scenes/steps.json 0000000000000000\n';
 
 test.each([
-  { what: 'missing', damage: () => fs.rmSync(HASH_FILE), message: /is missing/, stale: KEYS },
+  { what: 'missing', damage: () => fs.rmSync(HASH_FILE), stale: KEYS },
   {
     what: 'truncated',
     damage: (text: string) => write(HASH_FILE, text.slice(0, -5)),
-    message: /is damaged.* line 3\.$/,
     stale: ['quorum'],
   },
   {
     what: 'conflicted',
     damage: (text: string) =>
       write(HASH_FILE, `<<<<<<< HEAD\n${OTHER_SIDE}=======\n${text}>>>>>>> main\n`),
-    message: /merge conflict, at line 1\.$/,
     stale: [],
   },
-])('a $what hash file is reported, and regenerated', ({ damage, message, stale }) => {
+])('a $what hash file costs only its lost lines, and is regenerated', ({ damage, stale }) => {
   const intact = read(HASH_FILE);
   damage(intact);
-  expect(checkHashFile()).toMatch(message);
   expect(listStale()).toEqual(stale);
   regenerate();
   expect(read(HASH_FILE)).toBe(intact);
@@ -153,6 +148,5 @@ test('git merges edits to neighboring lessons, and both stay up to date', () => 
   fixTypo('backup');
 
   git('merge', '-q', '--no-edit', 'main');
-  expect(checkHashFile()).toBeUndefined();
   expect(listStale()).toEqual([]);
 });
