@@ -34,14 +34,10 @@ const RACES: Readonly<Record<string, string>> = {
  * differently: `true` if the step passes, and `false` if one of its tasks is missing.
  */
 const UNSTORED_STEPS: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
-  // The step was added after these were saved.
-  '04ac280/certificates': { request: false },
-  'b6f1e498/certificates': { request: false },
   // A script saved these without checking their steps, which a page always does.
   'b6f1e498/kubeadm-token-and-key': { second: false, worker: false },
   'ee9f1209/generation-6': { 'wrong-proof': true },
   'f550f549/page-external': { 'one-member': false },
-  'f550f549/page-stacked': { 'two-machines': false },
 };
 
 interface Expected extends Sample {
