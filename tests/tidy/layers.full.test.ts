@@ -1,20 +1,21 @@
+// The rules are in dependency-cruiser.config.ts.
+import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { checkLayers } from './layers.ts';
-import { isCode, readSources } from './source.ts';
-import { checkFolderCycles, checkSiteLayers } from './site-layers.ts';
+import { checkImports } from './cruise.ts';
+import { readSources, type Source } from './source.ts';
 
-const sources = readSources().filter(isCode);
-
-test('every import in labs, src and content respects the layers', () => {
-  expect([...sources.flatMap(checkLayers), ...sources.flatMap(checkSiteLayers)]).toEqual([]);
+test('every import in labs, src and content respects the layers', async () => {
+  expect(await checkImports(readSources())).toEqual([]);
 });
 
-test('no folders of src import each other in a circle', () => {
-  expect(checkFolderCycles(sources)).toEqual([]);
-});
-
-function check(path: string, text: string): string[] {
-  return checkLayers({ path, text });
+/** Adds an empty file for each one that the examples import. */
+function check(...files: Source[]): Promise<string[]> {
+  const targets = files.flatMap(({ path, text }) =>
+    (text.match(/(?<=')(?:\.|#src)[^'?]+/g) ?? []).map((target) =>
+      target.startsWith('#') ? target.slice(1) : posix.join(posix.dirname(path), target),
+    ),
+  );
+  return checkImports([...targets.map((path) => ({ path, text: '' })), ...files]);
 }
 
 const allowed: [path: string, text: string][] = [
@@ -34,10 +35,14 @@ const allowed: [path: string, text: string][] = [
   ['src/lab/session/a.ts', "import { hello } from '../../../labs/host/protocol/protocol.ts';"],
   ['src/lab/a.ts', "import { encodeFrame } from '../../labs/host/protocol/frames.ts';"],
   ['src/pages/labs.astro', "---\nimport { w } from '../../labs/lessons/quorum/steps.ts';\n---\n"],
-  ['src/lab.ts', "import.meta.glob('../labs/lessons/*/steps.ts');"],
-  ['src/lab.ts', "import address from '../labs/host/worker/etcd-worker.ts?worker&url';"],
+  ['src/site/lab.ts', "import.meta.glob('../../labs/lessons/*/steps.ts');"],
+  ['src/site/lab.ts', "import address from '../../labs/host/worker/etcd-worker.ts?worker&url';"],
   ['src/figures/quorum.astro', "---\nimport { run } from '../../labs/host/scene.ts';\n---\n"],
   ['content/quorum.mdx', "import Quiz from '#src/questions/Quiz.astro';\n\nWords.\n"],
+  ['src/chapter/a.ts', "import '../lab/loader.ts';"],
+  ['src/lab/terminal/a.ts', "import '../session/lab-session.ts';"],
+  ['src/practice/a.ts', "import '../../content/practice/symptoms/index.ts';"],
+  ['content/tools/1-a.mdx', "import Quiz from '#src/questions/Quiz.astro';\n"],
 ];
 
 const refused: [path: string, text: string, why: RegExp][] = [
@@ -64,52 +69,89 @@ const refused: [path: string, text: string, why: RegExp][] = [
   ['labs/host/protocol/protocol.ts', "import { a } from '../../topology/scene.ts';", /only types/],
   ['labs/lessons/playground/cluster-name.ts', "import { a } from './lesson.ts';", /only types/],
   ['labs/lessons/landing/steps.ts', "import { check } from './lesson.ts';", /only types/],
-  ['labs/lessons/quorum/lesson.ts', "import '../../../src/chapters.ts';", /lower layers/],
-  ['labs/lessons/a/lesson.ts', "import './lesson.test.ts';", /only a test/],
-  ['src/a.ts', "import '../tests/lessons/your-turn.ts';", /only a test/],
+  ['labs/lessons/quorum/lesson.ts', "import '../../../src/site/a.ts';", /lower layers/],
+  ['labs/lessons/a/lesson.ts', "import './lesson.test.ts';", /Only a test/],
+  ['src/site/a.ts', "import '../../tests/lessons/your-turn.ts';", /Only a test/],
   ['labs/cluster/rest/a.ts', 'export {};', /not in any layer/],
-  ['src/a.ts', "import { build } from '../labs/topology/cluster.ts';", /page may import only/],
   [
-    'src/a.ts',
-    "import type { L } from '../labs/lessons/quorum/lesson.ts';",
-    /page may import only/,
-  ],
-  ['src/a.ts', "import.meta.glob('../labs/lessons/*/lesson.ts');", /page may import only/],
-  [
-    'src/a.ts',
-    "import Lab from '../labs/host/worker/etcd-worker.ts?worker';",
+    'src/site/a.ts',
+    "import { build } from '../../labs/topology/cluster.ts';",
     /page may import only/,
   ],
   [
-    'src/a.ts',
-    "fetch(new URL('../labs/host/worker/etcd-worker.ts', import.meta.url));",
+    'src/site/a.ts',
+    "import type { L } from '../../labs/lessons/quorum/lesson.ts';",
+    /page may import only/,
+  ],
+  ['src/site/a.ts', "import.meta.glob('../../labs/lessons/*/lesson.ts');", /page may import only/],
+  [
+    'src/site/a.ts',
+    "import Lab from '../../labs/host/worker/etcd-worker.ts?worker';",
     /page may import only/,
   ],
   [
-    'src/a.ts',
-    "new Worker(new URL('../labs/host/worker/etcd-worker.ts', import.meta.url));",
+    'src/site/a.ts',
+    "fetch(new URL('../../labs/host/worker/etcd-worker.ts', import.meta.url));",
     /page may import only/,
   ],
-  ['src/a.ts', "import address from '../labs/host/node/node.ts?worker&url';", /only the workers/],
-  ['src/a.ts', "import { run } from '../labs/host/scene.ts';", /page may import only/],
   [
-    'src/A.astro',
-    "---\n---\n<script>import '../labs/host/worker/worker.ts';</script>",
+    'src/site/a.ts',
+    "new Worker(new URL('../../labs/host/worker/etcd-worker.ts', import.meta.url));",
+    /page may import only/,
+  ],
+  [
+    'src/site/a.ts',
+    "import address from '../../labs/host/node/node.ts?worker&url';",
+    /only the workers/,
+  ],
+  ['src/site/a.ts', "import { run } from '../../labs/host/scene.ts';", /page may import only/],
+  [
+    'src/site/A.astro',
+    "---\n---\n<script>import '../../labs/host/worker/worker.ts';</script>",
     /page may import only/,
   ],
   ['labs/lessons/index.ts', "import '#src/curriculum/parts.ts';", /lower layers/],
-  ['labs/host/session.ts', "import '../drill/index.ts';", /lower layers/],
+  ['labs/host/session.ts', "import '../drill/index.ts';", /above the host/],
   ['content/a.mdx', "import { run } from '../labs/host/scene.ts';\n", /page may import only/],
+  ['src/lab/a.ts', "import '../chapter/frame/frame.ts';", /lower layers/],
+  ['src/ui/a.ts', "import type { Size } from '../diagram/geometry.ts';", /lower layers/],
+  ['src/storage/a.ts', "void import('#src/progress/a.ts');", /lower layers/],
+  ['src/lab/A.astro', "---\n---\n<script>import '../site/a.ts';</script>", /lower layers/],
+  ['src/lab/session/a.ts', "import '../terminal/screen.ts';", /lowest layer/],
+  ['src/site/a.ts', "import '../../scripts/build/site-base.mjs';", /may not import it/],
+  ['src/components/a.ts', 'export {};', /not in any layer/],
+  ['src/site/a.ts', "import page from '../../content/index.mdx';", /A page may not be imported/],
+  ['content/tools/1-a.mdx', "import A from '../../src/ui/A.astro';\n", /through #src/],
+  ['content/practice/symptoms/a.ts', "import '#src/ui/a.ts';", /may not import it back/],
+  ['labs/shell/bash/a.ts', "import 're2js';", /list of packages/],
+  ['labs/shell/bash/a.ts', "import 'preact';", /list of packages/],
+  ['labs/cluster/controllers/a.ts', "import '../etcd/etcd.ts';", /communicate only/],
+  ['labs/drill/placement/placement.ts', "import '../../cluster/etcd/a.ts';", /over the network/],
+  ['labs/observers/account/a.ts', "import '../objects.ts';", /only types/],
+  ['labs/designer/a.ts', "import '../topology/cluster.ts';", /only types/],
+  ['src/ui/A.astro', "---\nimport B from '../site/B.astro';\n---\n", /lower layers/],
+  ['src/figures/a.ts', "import '../../labs/host/session.ts';", /page may import only/],
 ];
 
 describe('the layer check allows', () => {
-  test.each(allowed)('the file %s to contain %s', (path, text) => {
-    expect(check(path, text)).toEqual([]);
+  test.each(allowed)('the file %s to contain %s', async (path, text) => {
+    expect(await check({ path, text })).toEqual([]);
   });
 });
 
 describe('the layer check rejects, with the reason,', () => {
-  test.each(refused)('the file %s if it contains %s', (path, text, why) => {
-    expect(check(path, text)).toEqual([expect.stringMatching(why)]);
+  test.each(refused)('the file %s if it contains %s', async (path, text, why) => {
+    expect(await check({ path, text })).toEqual([expect.stringMatching(why)]);
   });
+});
+
+test('a cycle through three subfolders is reported, but not their parent’s imports', async () => {
+  const files = (last: string) => [
+    { path: 'src/lab/index.ts', text: "import './a/x.ts';" },
+    { path: 'src/lab/a/x.ts', text: "import '../b/deep/x.ts';" },
+    { path: 'src/lab/b/x.ts', text: "import '../c/x.ts';" },
+    { path: 'src/lab/c/x.ts', text: `import '${last}';` },
+  ];
+  expect(await check(...files('../index.ts'))).toEqual([]);
+  expect(await check(...files('../a/x.ts'))).toHaveLength(3);
 });

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { siteLayers } from './site-layers.ts';
+import { siteLayers } from '../../dependency-cruiser.config.ts';
 import { readSources } from './source.ts';
 
 const inDocs = readdirSync('docs').filter((file) => file.endsWith('.md'));

@@ -29,6 +29,7 @@ const folders = [
 const rootFiles = [
   ...['README.md', 'CONTRIBUTING.md', 'NOTICE', 'package.json', 'tsconfig.json'],
   ...['astro.config.mjs', 'playwright.config.ts', 'vitest.config.ts', '.oxlintrc.json'],
+  'dependency-cruiser.config.ts',
 ];
 const textual =
   /\.(astro|css|html|json|md|mdx|mjs|svg|ts|tsx|txt|ya?ml)$|^\.ci\/|NOTICE$|_headers$/;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type CronJob, type Job, type Pod } from '../../../labs/cluster/api/index.ts';
+import type { CronJob, Job, Pod } from '../../../labs/cluster/api/index.ts';
 import { parseSchedule } from '../../../labs/cluster/api/cron-schedule.ts';
 import { findScheduleTimes } from '../../../labs/cluster/controllers/cronjob/schedule-times.ts';
 import {

@@ -1,5 +1,5 @@
 import { parseTimestamp, type CronJob } from '../../api/index.ts';
-import { type CronSchedule } from '../../api/cron-schedule.ts';
+import type { CronSchedule } from '../../api/cron-schedule.ts';
 
 /** Missing more start times than this triggers a TooManyMissedTimes warning. */
 const MISSED_MAX = 100;

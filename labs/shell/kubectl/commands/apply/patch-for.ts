@@ -1,4 +1,4 @@
-import { type JsonFields, type KubeObject } from '../../../../cluster/api/index.ts';
+import type { JsonFields, KubeObject } from '../../../../cluster/api/index.ts';
 import { createThreeWayPatch } from '../../../../cluster/api/strategic-diff.ts';
 import { lastApplied } from '../create/create.ts';
 
