@@ -3,6 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import type { HTMLElement } from 'node-html-parser';
 import { parseHtml } from '../../src/ui/edit-html.ts';
 import { dist, readPages } from '../build/built-site.mjs';
 import { firstAnswerScripts, initialScripts, type Chapter } from '../build/page-scripts.ts';
@@ -39,23 +40,23 @@ export function firstAnswer(chapter: Chapter): Omit<Download, 'limitKb'> {
 function heaviestTextPage(): Omit<Download, 'limitKb'> {
   const pages = readPages()
     .filter(({ redirect }) => redirect === undefined)
-    .filter(({ html }) => !/<[^>]+\bdata-(?:lab|lesson|incident)=/.test(html))
-    .map(({ address, html }) => ({
+    .map(({ address, html }) => ({ address, page: parseHtml(html) }))
+    .filter(({ page }) => !page.querySelector('[data-lab], [data-lesson], [data-incident]'))
+    .map(({ address, page }) => ({
       name: `JavaScript of the heaviest text page, ${address} (gzip)`,
       files: [
-        ...initialScripts(dist, parseHtml(html)).map((file) =>
-          weigh(file, readFileSync(dist + file)),
-        ),
-        weigh('inline scripts', inlineScripts(html)),
+        ...initialScripts(dist, page).map((file) => weigh(file, readFileSync(dist + file))),
+        weigh('inline scripts', inlineScripts(page)),
       ],
     }));
   return pages.reduce((a, b) => (totalKb(b.files) > totalKb(a.files) ? b : a));
 }
 
-function inlineScripts(html: string): string {
-  return [...html.matchAll(/<script\b([^>]*)>(.*?)<\/script>/gs)]
-    .filter(([, tag = '', code]) => code && !/\btype="(?:application|speculationrules)/.test(tag))
-    .map(([, , code]) => code)
+function inlineScripts(page: HTMLElement): string {
+  return page
+    .querySelectorAll('script:not([type^=application], [type=speculationrules])')
+    .map(({ rawText }) => rawText)
+    .filter(Boolean)
     .join('\n');
 }
 

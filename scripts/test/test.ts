@@ -104,7 +104,7 @@ async function testChanged(): Promise<Result[]> {
     exitCode === 0 ? { passed: 1, failures: [] } : failure(`the check '${name}'. See above.`),
   );
   if (flags.bail && [...quick, ...checked].some(hasFailed)) return [...quick, ...checked];
-  const labs = findOnlyLabs(changed);
+  const labs = filters.length > 0 ? [] : findOnlyLabs(changed);
   const full = await run('full', {
     shouldBuild: false,
     playwrightArgs: [`--only-changed=${base}`],

@@ -2,6 +2,7 @@
 //
 //     npx -c "node scripts/check/browsers/check.ts"
 import { readFileSync } from 'node:fs';
+import { parse } from 'node-html-parser';
 import { dist, listFiles, readPages } from '../../build/built-site.mjs';
 import { readBrowserCode } from './browser-code.ts';
 import { checkScripts } from './check-scripts.ts';
@@ -14,7 +15,7 @@ const styles = new Set(
     .map((file) => readFileSync(dist + file, 'utf8')),
 );
 for (const { html } of readPages()) {
-  for (const [, css = ''] of html.matchAll(/<style\b[^>]*>(.*?)<\/style>/gs)) styles.add(css);
+  for (const { rawText } of parse(html).querySelectorAll('style')) styles.add(rawText);
 }
 
 const findings = new Set([...checkScripts(code), ...[...styles].flatMap(checkStyles)]);

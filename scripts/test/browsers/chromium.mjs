@@ -1,11 +1,6 @@
-// Finds the Chromium that the browser tests drive, or installs Debian's where this machine lets us.
-// As a command: makes sure there is one and prints its path.
-//
-// Debian's headless shell is Chromium without a window: the same engine, at half the work.
+// Finds the Chromium that the browser tests drive.
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { pathToFileURL } from 'node:url';
-import { installWithApt } from './apt.mjs';
 import { applicationPaths, findProgram } from './find-program.mjs';
 
 const names = [
@@ -54,21 +49,3 @@ function findPlaywrightDownload() {
   const path = createRequire(import.meta.url)('playwright-core').chromium.executablePath();
   return existsSync(path) ? path : undefined;
 }
-
-/** @returns {string | undefined} the path of a browser, after an installation if need be */
-export function ensureChromium() {
-  return findChromium() ?? (installOne() ? findChromium() : undefined);
-}
-
-/** Ubuntu has no headless shell. */
-function installOne() {
-  return installWithApt('chromium-headless-shell') || installWithApt('chromium');
-}
-
-function main() {
-  const path = ensureChromium();
-  console.log(path ?? howToInstall);
-  if (path === undefined) process.exit(1);
-}
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) main();

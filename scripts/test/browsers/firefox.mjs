@@ -1,13 +1,8 @@
-// Finds the Firefox that some browser tests drive, or installs Debian's where this machine lets us.
-// As a command: makes sure there is one and prints its path.
-//
-// It is a stock Firefox and not one that Playwright patched: what readers have. Playwright drives
-// it over WebDriver BiDi, by the channel `moz-firefox`.
+// Finds the Firefox that some browser tests drive. It's a stock Firefox, as readers have, and not
+// one that Playwright patched. Playwright drives it over WebDriver BiDi, as `moz-firefox`.
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { installWithApt } from './apt.mjs';
 import { applicationPaths, findProgram } from './find-program.mjs';
 
 const elsewhere = applicationPaths({
@@ -29,11 +24,6 @@ export function findFirefox() {
   return findProgram(['firefox-esr', 'firefox'], elsewhere);
 }
 
-/** @returns {string | undefined} the path of a browser, after an installation if need be */
-function ensureFirefox() {
-  return findFirefox() ?? (installWithApt('firefox-esr') ? findFirefox() : undefined);
-}
-
 /**
  * The environment that it starts in: Firefox refuses a HOME that belongs to somebody else, which is
  * what `sudo` and many containers leave it with.
@@ -46,11 +36,3 @@ export function firefoxEnv() {
   mkdirSync(own, { recursive: true, mode: 0o700 });
   return { ...process.env, HOME: own };
 }
-
-function main() {
-  const path = ensureFirefox();
-  console.log(path ?? howToInstall);
-  if (path === undefined) process.exit(1);
-}
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) main();

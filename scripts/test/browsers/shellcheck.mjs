@@ -1,7 +1,4 @@
 // Finds ShellCheck, which CI installs in the same way as the browsers.
-// As a command: makes sure there is one and prints its path.
-import { pathToFileURL } from 'node:url';
-import { installWithApt } from './apt.mjs';
 import { findProgram } from './find-program.mjs';
 
 export const howToInstall =
@@ -11,12 +8,3 @@ export const howToInstall =
 export function findShellcheck() {
   return findProgram(['shellcheck']);
 }
-
-function main() {
-  if (findShellcheck() === undefined) installWithApt('shellcheck');
-  const path = findShellcheck();
-  console.log(path ?? howToInstall);
-  if (path === undefined) process.exit(1);
-}
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) main();

@@ -14,7 +14,7 @@ import { serveSite } from '../../../command/serve.mjs';
 import { listFiles } from '../../../command/site.mjs';
 import {
   chromiumArgs,
-  ensureChromium,
+  findChromium,
   howToInstall,
 } from '../../../scripts/test/browsers/chromium.mjs';
 import { freePort } from '../../../scripts/test/runner/free-port.mjs';
@@ -39,7 +39,7 @@ export async function withChromium<T>(
   measure: (place: BrowserSite) => Promise<T>,
   connection?: Connection,
 ): Promise<T> {
-  const executablePath = ensureChromium();
+  const executablePath = findChromium();
   if (executablePath === undefined) throw new Error(howToInstall);
   const browser = await chromium.launch({ executablePath, args: chromiumArgs });
   try {

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { promisify } from 'node:util';
 import {
   chromiumArgs,
-  ensureChromium,
+  findChromium,
   howToInstall,
 } from '../../../scripts/test/browsers/chromium.mjs';
 import { newWindow, withCompressedSite, type BrowserSite } from './lab-in-chromium.ts';
@@ -27,7 +27,7 @@ export async function runLighthouse(
   checkout: string,
   path: string,
 ): Promise<{ score: number; blocking: number }> {
-  const chromium = ensureChromium();
+  const chromium = findChromium();
   if (chromium === undefined) throw new Error(howToInstall);
   const { stdout } = await withCompressedSite(checkout, (origin) => {
     const args = [
