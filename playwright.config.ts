@@ -1,6 +1,7 @@
 import { defineConfig, type Project } from '@playwright/test';
 import { chromiumArgs, findChromium } from './scripts/test/browsers/chromium.mjs';
 import { findFirefox, firefoxEnv } from './scripts/test/browsers/firefox.mjs';
+import { QUICK } from './tests/browser/quick-set.ts';
 import { policyServer, previewServer, staticServer } from './tests/browser/servers.ts';
 
 const webkitTests = '**/webkit/*.spec.ts';
@@ -9,9 +10,6 @@ const paths = { chromium: findChromium(), firefox: findFirefox() };
 /** A test's page lives for seconds, so optimizing any but its hottest code never pays off. */
 const patientJit =
   '--js-flags=--invocation-count-for-maglev=3000 --invocation-count-for-turbofan=30000';
-
-/** `npm test` runs what's tagged @smoke, and any spec that isn't named *.full.spec.ts. */
-const QUICK = /@smoke|^\s*(?:chromium|quick) (?!\S+\.full\.spec\.ts)/;
 
 const chromium: Project = {
   testIgnore: webkitTests,

@@ -16,7 +16,7 @@ export const allCauses: readonly IncidentCause[] = allIncidents().flatMap((incid
 /** `npm test` proves this cause, and `npm run test:full` all the others. */
 export const QUICK_CAUSE = 'pods-pending/scheduler-typo';
 
-/** `test:lab` and `test:changed` name incidents, or `INCIDENT/CAUSE`, with commas between them. */
+/** `test:lab` names incidents, or `INCIDENT/CAUSE`, with commas between them. */
 const named = process.env['QUORATE_INCIDENT']?.split(',');
 
 export function isSelectedCause({ incident, name }: IncidentCause): boolean {

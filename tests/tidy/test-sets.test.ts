@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../labs/lessons/index.ts';
-import playwright from '../../playwright.config.ts';
+import { QUICK } from '../browser/quick-set.ts';
 
 /** Lines of the form `[PROJECT] FILE`. */
 const listed = execFileSync(
@@ -44,8 +44,7 @@ test.each([
   ['quick new.spec.ts like lab.full.spec.ts', true],
   ['quick webcontainer\\moves.full.spec.ts title', false],
 ])('the browser test "%s" is in the quick set: %s', (title, isQuick) => {
-  const { grep } = playwright.projects!.find(({ name }) => name === 'quick')!;
-  expect((grep as RegExp).test(title)).toBe(isQuick);
+  expect(QUICK.test(title)).toBe(isQuick);
 });
 
 describe('sampling', () => {

@@ -2,7 +2,7 @@
 //
 //     npx -c "node scripts/check/browsers/check.ts"
 import { readFileSync } from 'node:fs';
-import { parse } from 'node-html-parser';
+import { parseHtml } from '../../../src/ui/edit-html.ts';
 import { dist, listFiles, readPages } from '../../build/built-site.mjs';
 import { readBrowserCode } from './browser-code.ts';
 import { checkScripts } from './check-scripts.ts';
@@ -15,7 +15,7 @@ const styles = new Set(
     .map((file) => readFileSync(dist + file, 'utf8')),
 );
 for (const { html } of readPages()) {
-  for (const { rawText } of parse(html).querySelectorAll('style')) styles.add(rawText);
+  for (const { rawText } of parseHtml(html).querySelectorAll('style')) styles.add(rawText);
 }
 
 const findings = new Set([...checkScripts(code), ...[...styles].flatMap(checkStyles)]);

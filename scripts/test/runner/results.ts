@@ -24,7 +24,7 @@ export function readVitest({ numPassedTests, testResults }: JsonTestResults): Re
     const errors = assertionResults
       .filter((test) => test.status === 'failed')
       .map(({ failureMessages, title }) => `${title}: ${failureMessages?.[0]}`);
-    if (status === 'failed' && errors.length === 0) errors.push(message);
+    if (status === 'failed' && errors.length === 0) errors.push(message || 'did not finish');
     return errors.map((error) => `${relative(root, name)} › ${error}`);
   });
   return { passed: numPassedTests, failures };
