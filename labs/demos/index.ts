@@ -21,6 +21,7 @@ import { kubectlApply } from './kubectl-apply.ts';
 import { operator } from './operator.ts';
 import { requestToPod } from './request-to-pod.ts';
 import { ruleDemos } from './rules/index.ts';
+import { sameFailures } from './same-failures.ts';
 import { stackedOrExternal } from './stacked-or-external-etcd.ts';
 import { stoppingComponents } from './stopping-components.ts';
 import { twoControlPlaneNodes } from './two-control-plane-nodes.ts';
@@ -37,16 +38,19 @@ export const demos: readonly Demo[] = [
   ...requestToPod,
   ...addingComponents,
   ...addingReplicas,
+  ...sameFailures.panels.map(({ demo }) => demo),
   ...stoppingComponents,
   frontPage,
   operator,
   ...ruleDemos,
 ];
 
+const pairs = [bothTopologies, sameFailures];
+
 export const figures: readonly Figure[] = [
-  bothTopologies,
+  ...pairs,
   ...demos
-    .filter((demo) => !bothTopologies.panels.some((panel) => panel.demo === demo))
+    .filter((demo) => !pairs.some(({ panels }) => panels.some((panel) => panel.demo === demo)))
     .map((demo) => ({ id: demo.id, goal: demo.goal, panels: [{ demo }] })),
 ];
 

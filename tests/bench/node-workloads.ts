@@ -225,10 +225,6 @@ const waits = [
     isProfiled: true,
     measure: async () => (await import('./measures/waits.ts')).openStepLink(),
   }),
-  simulation({
-    ...wait('comparison', 'the comparison on /external/, with its default settings', 3_400),
-    measure: async () => (await import('./measures/wait-comparison.ts')).comparisonCost(),
-  }),
   single(
     { id: 'drill', name: 'a drill of five workloads', unit: 'ms', compare: 'if-selected' },
     async () => (await import('./measures/drill.ts')).drillTime(),

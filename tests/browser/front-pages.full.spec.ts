@@ -194,27 +194,24 @@ test('the essay opens on a figure, follows its parts and marks its links', async
   await expect(page.getByRole('link', { name: /surviving member ?\(opens a lab/ })).toBeVisible();
 });
 
-test('the comparison draws each result, and clears it when a setting changes', async ({ page }) => {
-  test.slow();
+test('the comparison shows how long each topology’s requests failed', async ({ page }) => {
   // On a phone, the chapter's own lab stays closed.
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(PHONE);
+  await page.clock.install();
   await page.goto('/external/#side-by-side');
-  const comparison = page.locator('q-side-by-side');
-  const diagramOf = (layout: string) => comparison.locator(`[data-layout=${layout}] svg:visible`);
-  await expect(diagramOf('external')).toContainText('etcd-3');
-  await comparison.getByRole('button', { name: 'Run comparison' }).click();
-  const bar = comparison.getByRole('progressbar', { name: /^Running the/ });
-  await expect(bar).toHaveAttribute('value', /^0\./, { timeout: 90_000 });
-  await expect(comparison.getByRole('status')).toHaveText('Comparison finished.', {
-    timeout: 90_000,
-  });
-  await expect(comparison.getByRole('progressbar')).toBeHidden();
-  await expect(comparison.locator('.fates')).toBeInViewport({ ratio: 0.3 });
-  await expect(diagramOf('stacked')).toContainText('2 of 3 API servers');
-  await expect(diagramOf('external')).toContainText('3 of 3 API servers');
-  await expect(diagramOf('external')).toContainText('stopped');
+  const figure = page.locator('#demo-same-failures');
+  const outages = figure.locator('.q-demo-live .q-demo-times dd');
+  await figure.scrollIntoViewIfNeeded();
+  await expect(outages).toHaveText(['none', 'none']);
 
-  await comparison.getByRole('combobox').selectOption('10');
-  await expect(comparison.locator('.result')).toBeHidden();
-  await expect(diagramOf('external')).not.toContainText('stopped');
+  await actionOf(figure).click();
+  await finishMove(figure);
+  await expect(textOf(figure)).toContainText('Stacked etcd has lost an API server too');
+  await expect(outages).toHaveText([/^for 1\d s$/, 'none']);
+  await expect(figure.getByRole('img').last()).toHaveAccessibleName(/stopped.*kubectl works/);
+
+  await actionOf(figure).click();
+  await finishMove(figure);
+  await expect(textOf(figure)).toContainText('Both APIs are down');
+  await expect(outages).toHaveText(['ongoing', 'ongoing']);
 });

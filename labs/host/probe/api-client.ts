@@ -1,6 +1,6 @@
 /*
- * The client that measures an API outage, for the comparison on /external/ and for drills. It reads
- * and writes one ConfigMap through the load balancer, from the workstation.
+ * The client that measures an API outage, for drills. It reads and writes one ConfigMap through
+ * the load balancer, from the workstation.
  *
  * `tests/fidelity/drills` compares the same client's results with those from real clusters.
  */
@@ -38,7 +38,7 @@ export class ApiClient {
   }
 
   /** Creates the ConfigMap, so the cluster must be healthy. */
-  static *prepare(cluster: Cluster, between?: () => void): HostTask<ApiClient> {
+  static *prepare(cluster: Cluster): HostTask<ApiClient> {
     const client = new ApiClient(cluster);
     const config = client.#config;
     client.#spawn(function* (process) {
@@ -46,7 +46,7 @@ export class ApiClient {
       yield* new RestClient(process, config).request('POST', CONFIG_MAPS, { body });
       return 0;
     });
-    yield* cluster.kernel.runTask(cluster.kernel.nowUs + SECOND, between);
+    yield* cluster.kernel.runTask(cluster.kernel.nowUs + SECOND);
     return client;
   }
 

@@ -1,7 +1,7 @@
 /*
  * A client that measures an API outage from outside the cluster, by repeating one request and
  * recording each outcome. It behaves like the client that recorded the real clusters.
- * api-client.ts pairs a read with a write, for drills and the comparison on /external/.
+ * api-client.ts pairs a read with a write, for drills.
  */
 import {
   HttpLink,

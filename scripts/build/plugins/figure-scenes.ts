@@ -6,7 +6,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { AstroIntegration, AstroIntegrationLogger } from 'astro';
 import type { Plugin } from 'vite';
 import { listFiles } from '../../../command/site.mjs';
-import { topologyNames } from '../../../labs/host/protocol/comparison.ts';
 import { designs } from '../../../labs/lessons/essentials-five-nodes/steps.ts';
 import { labsOf } from '../../../src/curriculum/chapters.ts';
 import { parts } from '../../../src/curriculum/parts.ts';
@@ -18,10 +17,11 @@ import { teamPages } from '../../../src/curriculum/team-folder.ts';
 
 const simulator = new URL('../../../labs/host/scene.ts', import.meta.url);
 
-/** What ArchitectureMap and SideBySide draw, and chapters with several labs. */
+/** What ArchitectureMap draws, and chapters with several labs. */
 const FIXED_STARTS = [
   'landing',
-  ...['stacked-1-2', ...Object.values(topologyNames)].map((name) => `playground/${name}`),
+  'playground/stacked-1-2',
+  'playground/stacked-3-2',
   ...parts.flatMap(({ pages }) => pages.map(labsOf).filter((labs) => labs.length > 1)).flat(),
   ...designs.map(({ id }) => id),
 ];

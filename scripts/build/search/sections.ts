@@ -11,7 +11,7 @@ export interface PageSection extends Section {
 
 const LEFT_OUT = [
   '[data-pagefind-ignore], [aria-hidden="true"], .sr-only, p[hidden], span[hidden]',
-  'script, style, template, noscript, svg, nav, footer, form, button, select, q-side-by-side',
+  'script, style, template, noscript, svg, nav, footer, form, button, select',
   '.q-byline, .q-section-links',
   // Predictions, tasks, and the answers that a reader has to unfold.
   'q-choice, .q-checklist, .try, .question details',

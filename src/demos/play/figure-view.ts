@@ -67,7 +67,12 @@ export class FigureView {
     if (now !== before?.now || past?.atUs !== before.past?.atUs)
       this.#render(
         'times',
-        h(FigureTimes, { frame: now.frame, atUs: past?.atUs, onSeek: this.#onSeek }),
+        h(FigureTimes, {
+          figure: this.#figure,
+          frame: now.frame,
+          atUs: past?.atUs,
+          onSeek: this.#onSeek,
+        }),
       );
     if (shown.action !== before?.action)
       this.#render('action', h(Sentence, { text: shown.action }));

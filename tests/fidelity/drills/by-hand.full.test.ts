@@ -2,43 +2,81 @@
  * Checks that a cluster built with kubeadm handles faults like a prebuilt one, as seen by a client.
  */
 import { expect, test } from 'vitest';
-import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
-import { runTrial } from '../../../labs/host/comparison/comparison.ts';
-import { topologyNames, type Layout, type Loss } from '../../../labs/host/protocol/comparison.ts';
+import { runPreloaded, SECOND } from '../../../labs/cluster/kernel/index.ts';
+import { openSession } from '../../../labs/host/open-session.ts';
+import { ApiClient, LIMIT_US, PERIOD_US } from '../../../labs/host/probe/api-client.ts';
+import type { Sample } from '../../../labs/host/probe/probe.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
-import { profile } from '../../../labs/topology/profiles/kubernetes-profile.ts';
+import { observeCluster } from '../../../labs/observers/state/index.ts';
+import { applyFault } from '../../../labs/topology/apply-fault.ts';
+import type { Fault } from '../../../labs/topology/fault.ts';
 import { withSetup } from '../../../labs/topology/spec.ts';
 import { externalBuild, stackedBuild } from './by-hand.ts';
 
 /** The etcd leader and the timing of health checks differ between any two clusters. */
 const TOLERANCE_S = 8;
+const WATCHED_US = 60 * SECOND;
 
-function builtByHand(layout: Layout): Lesson {
-  const isStacked = layout === 'stacked';
-  const lesson = findLesson(`playground/${isStacked ? 'empty-3-2' : 'empty-external-3-3-2'}`)!;
-  const lines = isStacked ? stackedBuild : externalBuild;
-  return { ...lesson, topology: withSetup(lesson.topology, ...lines) };
+const LAYOUTS = {
+  stacked: { prebuilt: 'stacked-3-2', empty: 'empty-3-2', lines: stackedBuild },
+  external: { prebuilt: 'external-3-3-2', empty: 'empty-external-3-3-2', lines: externalBuild },
+};
+
+const powerOff = (...hosts: string[]): Fault[] =>
+  hosts.map((machine) => ({ kind: 'power-off', machine }));
+const stopEtcd = (...hosts: string[]): Fault[] =>
+  hosts.map((machine) => ({ kind: 'stop', machine, unit: 'etcd' }));
+
+/** What a client sees just before the faults, and in the minute after them. */
+async function measure(lesson: Lesson, faults: readonly Fault[]) {
+  const { cluster } = await openSession({ lesson });
+  const { kernel } = cluster;
+  const wait = (us: number): void => runPreloaded(kernel.runTask(kernel.nowUs + us));
+  const readState = observeCluster(cluster);
+  wait(15 * SECOND);
+  const client = runPreloaded(ApiClient.prepare(cluster));
+  client.start();
+  wait(5 * SECOND);
+  const lostUs = kernel.nowUs;
+  for (const fault of faults) applyFault(cluster, fault);
+  wait(WATCHED_US + LIMIT_US + SECOND);
+
+  const watched = (samples: readonly Sample[]): Sample[] =>
+    samples.filter(({ startUs }) => startUs >= lostUs && startUs < lostUs + WATCHED_US);
+  const downSeconds = (samples: readonly Sample[]): number =>
+    (watched(samples).filter(({ outcome }) => outcome !== 'ok').length * PERIOD_US) / SECOND;
+  const { reads, writes } = client;
+  return {
+    earlyFailures: [...reads, ...writes].filter(
+      ({ endUs = Infinity, outcome }) => endUs < lostUs && outcome !== 'ok',
+    ),
+    etcd: readState().etcd,
+    isServing: watched(writes).at(-1)!.outcome === 'ok',
+    withoutReads: downSeconds(reads),
+    withoutWrites: downSeconds(writes),
+  };
 }
 
-test.each<[Layout, Loss, boolean]>([
-  ['stacked', 'one-machine', true],
-  ['stacked', 'two-members', false],
-  ['external', 'two-machines', true],
-  ['external', 'two-members', false],
+test.each<[keyof typeof LAYOUTS, string, Fault[], boolean]>([
+  ['stacked', 'one node', powerOff('cp-1'), true],
+  ['stacked', 'two members', stopEtcd('cp-1', 'cp-2'), false],
+  ['external', 'two nodes', powerOff('cp-1', 'cp-2'), true],
+  ['external', 'two members', stopEtcd('etcd-1', 'etcd-2'), false],
 ])(
   'a kubeadm-built cluster with %s etcd handles the loss of %s like a prebuilt one',
-  (layout, loss, keepsServing) => {
-    const [prebuilt, built] = [
-      findLesson(`playground/${topologyNames[layout]}`)!,
-      builtByHand(layout),
-    ].map((lesson) =>
-      runPreloaded(runTrial(lesson, profile, layout, { losses: [loss], checkSeconds: 2 })),
+  async (layout, _, faults, keepsServing) => {
+    const { empty, lines, prebuilt: name } = LAYOUTS[layout];
+    const hosts = findLesson(`playground/${empty}`)!;
+    const prebuilt = await measure(findLesson(`playground/${name}`)!, faults);
+    const built = await measure(
+      { ...hosts, topology: withSetup(hosts.topology, ...lines) },
+      faults,
     );
-    expect(built!.requests.filter(({ end, hasWorked }) => end < 0 && !hasWorked)).toEqual([]);
-    expect(built!.scene.cluster?.etcd).toEqual(prebuilt!.scene.cluster?.etcd);
-    expect(built!.requests.at(-1)?.hasWorked).toBe(keepsServing);
-    for (const measure of ['withoutReads', 'withoutWrites'] as const)
-      expect(Math.abs(built![measure] - prebuilt![measure]), measure).toBeLessThan(TOLERANCE_S);
+    expect(built.earlyFailures).toEqual([]);
+    expect(built.etcd).toEqual(prebuilt.etcd);
+    expect(built.isServing).toBe(keepsServing);
+    for (const total of ['withoutReads', 'withoutWrites'] as const)
+      expect(Math.abs(built[total] - prebuilt[total]), total).toBeLessThan(TOLERANCE_S);
   },
 );

@@ -18,7 +18,7 @@ const withDemos = pages.filter(([slug]) => !slug.endsWith('where-is-my-control-p
 const otherPages = [...html]
   .filter(
     ([address, text]) =>
-      /^\/(start\/|rules\/|reference\/|write-operator\/read\/|$)/.test(address) &&
+      /^\/(start\/|rules\/|reference\/|write-operator\/read\/|external\/$|$)/.test(address) &&
       text.includes('data-demo='),
   )
   .map(([address, text]) => [address, parsePage(text)] as const);
