@@ -1,16 +1,17 @@
-/* Shows a step's key moment in its key view, and puts the diagram back afterwards. */
+/* Shows a step's key moment as the lab does, and puts the diagram back afterwards. */
 import { batch } from '@preact/signals';
+import { keyViewOf } from '../../labs/host/protocol/key-task.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
 import { isDiagramView } from '../diagram/diagram-state.ts';
+import { keyMomentOf, showKeyMoment } from '../lab/session/key-view.ts';
 import type { LabSession } from '../lab/session/lab-session.ts';
-import { findKeyMoment } from '../lab/session/step-times.ts';
 import { until } from './until.ts';
 
 const REPLY_LIMIT_MS = 3_000;
 
 /** The Inside views and the API server's stages can only show the present. */
-export function canLookBack({ keyView, showsApiStages, view }: StepText): boolean {
-  return !showsApiStages && isDiagramView(keyView ?? view ?? 'architecture');
+export function canLookBack(step: StepText): boolean {
+  return !step.showsApiStages && isDiagramView(keyViewOf(step));
 }
 
 export class KeyPicture {
@@ -35,17 +36,15 @@ export class KeyPicture {
     session.leaveTrace();
     await until(() => !session.trace.value?.hops.length, REPLY_LIMIT_MS);
     if (step !== this.#step) return;
-    const { diagram, recordStore, steps } = session;
+    const { diagram } = session;
     const [tab, inside] = [diagram.tab.value, diagram.inside.value];
     this.#restoreView = () => {
       diagram.tab.value = tab;
       diagram.inside.value = inside;
     };
-    const view = step.keyView ?? step.view;
-    const result = steps.value.find(({ id }) => id === step.id);
-    if (view) diagram.open(view);
-    const doneUs = findKeyMoment(step, result, recordStore?.inputs.value ?? []);
-    if (canLookBack(step) && doneUs !== undefined) session.lookBack(Math.max(doneUs, endUs));
+    const moment = canLookBack(step) ? keyMomentOf(session, step) : undefined;
+    if (moment) showKeyMoment(session, step, { ...moment, atUs: Math.max(moment.atUs, endUs) });
+    else diagram.open(keyViewOf(step));
     onShown();
   }
 

@@ -1,11 +1,10 @@
 import { SECOND } from '../../cluster/kernel/index.ts';
-import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
 import type { LabView } from '../../lessons/kit/definition/lesson.ts';
 import type { StepText } from '../../lessons/kit/definition/steps.ts';
 import type { InsideQuery, Story } from '../../observers/inside/inside-shape.ts';
 import { parseWait } from '../../topology/action.ts';
 import type { KeepInsideRequest, KeptInside } from '../protocol/history.ts';
-import { findKeyTask } from '../protocol/key-task.ts';
+import { countLinesAfter, findFinalWait, findKeyTask } from '../protocol/key-task.ts';
 import type { Input } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
 import { canShowPoint } from '../steps/point-times.ts';
@@ -41,8 +40,8 @@ export class KeyMomentReport {
     this.#view = view;
     const { tasks = [] } = this.#step;
     this.#key = findKeyTask(tasks);
-    this.#waitUs = (parseWait(tasks[this.#key]?.solution?.at(-1)) ?? 0) * SECOND;
-    this.#linesAfter = tasks.slice(this.#key + 1).flatMap(solutionOf).length;
+    this.#waitUs = findFinalWait(tasks[this.#key]) * SECOND;
+    this.#linesAfter = countLinesAfter(tasks, this.#key);
     // It's too late for a task that has already ticked.
     this.#doneUs = this.#readDoneUs() ?? -1;
   }

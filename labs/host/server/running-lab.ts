@@ -18,6 +18,7 @@ import type {
 } from '../protocol/protocol.ts';
 import type { FileRequest } from '../protocol/files.ts';
 import type { KeepInsideRequest } from '../protocol/history.ts';
+import { keyViewOf } from '../protocol/key-task.ts';
 import type { LogRequest } from '../protocol/logs.ts';
 import { replayTask } from '../replay.ts';
 import type { Reporter } from '../reporter/reporter.ts';
@@ -368,9 +369,9 @@ function startsWork(input: Input): boolean {
 
 /** The steps whose key moment is in an Inside view, which the history can't show afterward. */
 function listKeyViews({ lesson }: Session): KeepInsideRequest[] {
-  return lesson.words.steps.flatMap(({ id, keyView, view: opened }): KeepInsideRequest[] => {
-    const view = keyView ?? opened ?? 'architecture';
+  return lesson.words.steps.flatMap((step): KeepInsideRequest[] => {
+    const view = keyViewOf(step);
     const isDiagram = view === 'architecture' || view === 'workloads' || view === 'network';
-    return isDiagram ? [] : [{ type: 'keep-inside', step: id, view }];
+    return isDiagram ? [] : [{ type: 'keep-inside', step: step.id, view }];
   });
 }

@@ -1,11 +1,11 @@
 /* Records how the cluster is at the end of each task, while the solver plays a step. */
-import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
 import type { StepText } from '../../lessons/kit/definition/steps.ts';
 import { HistoryLog } from '../../observers/history/index.ts';
 import type { SceneReader } from '../../observers/history/whole-scene.ts';
 import { tellStory } from '../../observers/inside/index.ts';
 import type { InsideView, Story } from '../../observers/inside/inside-shape.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
+import { countLinesAfter, keyViewOf } from '../protocol/key-task.ts';
 import type { TaskMoment } from '../protocol/step-scene.ts';
 import type { Session } from '../session.ts';
 import { playStep } from './play-step.ts';
@@ -32,7 +32,7 @@ export class MomentRecorder {
   play(step: StepText): TaskMoment[] {
     const session = this.#session;
     const { tasks = [] } = step;
-    const linesAfter = tasks.map((_, at) => tasks.slice(at + 1).flatMap(solutionOf).length);
+    const linesAfter = tasks.map((_, at) => countLinesAfter(tasks, at));
     const moments: TaskMoment[] = [];
     let take: ((inputCount: number) => TaskMoment) | undefined;
     const endTasks = (linesLeft: number, inputCount: number): void => {
@@ -53,7 +53,7 @@ export class MomentRecorder {
   #start(step: StepText, firstInput: number): (inputCount: number) => TaskMoment {
     const { atUs: startUs, health = {} } = this.#sample();
     const last = this.#log.entries.at(-1)!;
-    const view = STORIES.find((one) => one === (step.keyView ?? step.view));
+    const view = STORIES.find((one) => one === keyViewOf(step));
     const hasServices = !step.hides?.includes('kube-proxy');
     return (inputCount) => {
       const { cluster, record } = this.#session;

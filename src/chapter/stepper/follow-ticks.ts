@@ -1,4 +1,5 @@
 import { effect, untracked } from '@preact/signals';
+import { keyViewOf } from '../../../labs/host/protocol/key-task.ts';
 import { isDiagramView } from '../../diagram/diagram-state.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { isPresenting } from '../../ui/presenting.ts';
@@ -8,7 +9,7 @@ import { frame } from '../frame/frame.ts';
 function keepKeyMoments(session: LabSession): void {
   effect(() => {
     const step = session.words.steps.find(({ id }) => id === session.shownStep.value);
-    const view = step?.keyView ?? step?.view;
+    const view = step && keyViewOf(step);
     if (!step || !view || isDiagramView(view) || !session.isLive.value) return;
     untracked(() => session.ask({ type: 'keep-inside', step: step.id, view }));
   });

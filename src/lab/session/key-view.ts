@@ -1,5 +1,6 @@
 /* The view that shows a step's point opens when the step passes. */
 import type { KeptInside } from '../../../labs/host/protocol/history.ts';
+import { keyViewOf } from '../../../labs/host/protocol/key-task.ts';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { isDiagramView } from '../../diagram/diagram-state.ts';
 import type { LabSession } from './lab-session.ts';
@@ -40,9 +41,9 @@ export function showKeyMoment(
   step: StepText,
   { atUs, kept }: KeyMoment,
 ): void {
-  const view = step.keyView ?? step.view;
+  const view = keyViewOf(step);
   session.lookBack(atUs, kept);
-  if (view && (kept || isDiagramView(view))) session.showView(view);
+  if (kept || isDiagramView(view)) session.showView(view);
 }
 
 /** If the present no longer shows the step's point, looks back at the moment that did. */

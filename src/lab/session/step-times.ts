@@ -1,6 +1,5 @@
 /* Where a step is in the run's history. */
-import { findKeyTask } from '../../../labs/host/protocol/key-task.ts';
-import { parseWait } from '../../../labs/topology/action.ts';
+import { findFinalWait, findKeyTask } from '../../../labs/host/protocol/key-task.ts';
 import type { RecordedInput, StepResult } from '../../../labs/host/protocol/protocol.ts';
 import { parseSetupMark } from '../../../labs/host/protocol/setup-mark.ts';
 import type { ChecklistTask, StepText } from '../../../labs/lessons/kit/definition/steps.ts';
@@ -49,12 +48,12 @@ export function findKeyMoment(
  * for that wait, as far as the record proves that it passed with no other action.
  */
 function findWaitEnd(
-  { solution }: ChecklistTask,
+  task: ChecklistTask,
   doneUs: number,
   inputs: readonly RecordedInput[],
 ): number {
-  const seconds = parseWait(solution?.at(-1));
-  if (!seconds) return doneUs;
+  const seconds = findFinalWait(task);
+  if (seconds === 0) return doneUs;
   const actions = inputs.filter(
     ({ input }) => input.type === 'fault' || (input.type === 'type' && input.text.includes('\r')),
   );

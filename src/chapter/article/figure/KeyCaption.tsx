@@ -1,3 +1,4 @@
+import { keyViewOf } from '../../../../labs/host/protocol/key-task.ts';
 import type { TaskMoment } from '../../../../labs/host/protocol/step-scene.ts';
 import type { LessonText, StepText } from '../../../../labs/lessons/kit/definition/steps.ts';
 import { AS_AUTHORS } from '../../../../labs/observers/account/voice.ts';
@@ -77,7 +78,7 @@ function describeInside(
   if (story?.diagram) return story.frames.at(-1)!.text;
   const { cluster } = scene;
   if (!cluster?.apiRequest || cluster.apiHistory) return undefined;
-  const isInside = (step.keyView ?? step.view) === 'apiserver';
+  const isInside = keyViewOf(step) === 'apiserver';
   const hasOnlyStages = isInside && listCalls(cluster).length === 0;
   return hasOnlyStages || (isIdle && (isInside || step.showsApiStages))
     ? conclude(cluster.apiRequest)

@@ -1,6 +1,6 @@
 import '../../../diagram/render/diagram.css';
 import '../../../lab/inside/apiserver/apiserver.css';
-import { findKeyTask } from '../../../../labs/host/protocol/key-task.ts';
+import { findKeyTask, keyViewOf } from '../../../../labs/host/protocol/key-task.ts';
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
 import type { TaskMoment } from '../../../../labs/host/protocol/step-scene.ts';
 import type { StepText } from '../../../../labs/lessons/kit/definition/steps.ts';
@@ -33,10 +33,10 @@ export default function KeyPicture({ moment, step }: { moment: TaskMoment; step:
   const { entries, scene, story } = moment;
   if (story?.diagram) return <InsideDiagram story={story} at={story.frames.at(-1)!.at} isLast />;
   if (!scene.cluster) return <RingFigure scene={scene} />;
-  const wanted = step.keyView ?? step.view;
+  const wanted = keyViewOf(step);
   if (wanted === 'apiserver') return <ApiServer scene={scene} sinceUs={entries[0]?.atUs ?? 0} />;
   const shown = { ...scene, cluster: withRequestsSince(scene.cluster, entries[0]?.atUs ?? 0) };
-  const view = wanted && isDiagramView(wanted) ? wanted : 'architecture';
+  const view = isDiagramView(wanted) ? wanted : 'architecture';
   const focus = findFocus(step, scene);
   const highlight = step.tasks?.[findKeyTask(step.tasks)]?.highlight ?? step.highlight ?? [];
   return (
