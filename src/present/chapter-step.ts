@@ -1,16 +1,18 @@
 /* Reads one step from its page in the stepper. */
+import { linesOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import type { Step } from './deck.ts';
 import { canLookBack } from './key-picture.ts';
 import type { LabDriver } from './lab-driver.ts';
 import { LabStage } from './lab-stage.ts';
-import { dropInstructions, wordForRoom } from './room-wording.ts';
-import { linesOf, nameAction } from './screens.ts';
+import { nameAction } from './screens.ts';
 
 /** The reader's controls, and links that lead away from the step. */
 const LEFT_OUT =
   '.level-h2, .q-checklist, .q-key-moment, ' +
   '.q-reveal, .q-why, .q-point, .q-repeat, .q-more-link, ' +
   'div.print\\:hidden, script, style, template, a[id]:empty, p:has(> a[id]:empty)';
+/** A tangent, and a sentence about a control, which neither paper nor a room has. */
+const SOLO_TEXT = '.q-tangent, p > span.print\\:hidden';
 /** The live diagram stands in for these, as it does for a reader. */
 const FIGURES = '.figure, .inside-figure';
 
@@ -18,14 +20,9 @@ const FIGURES = '.figure, .inside-figure';
 export function readStep(page: HTMLElement, stepId: string | undefined, lab: LabDriver): Step {
   const { steps } = lab.session.words;
   const step = steps.find((one) => one.id === stepId);
-  for (const tangent of page.querySelectorAll('.q-tangent')) tangent.remove();
-  // Nobody in a room can point at a name, and its markup would get in the way of rewording.
+  for (const aside of page.querySelectorAll(SOLO_TEXT)) aside.remove();
+  // Nobody in a room can point at a name.
   for (const name of page.querySelectorAll('.q-name')) name.replaceWith(...name.childNodes);
-  for (const paragraph of page.querySelectorAll(':scope > p, .q-why p:not(.q-point)')) {
-    const html = dropInstructions(wordForRoom(paragraph.innerHTML));
-    if (html === '') paragraph.remove();
-    else if (html !== paragraph.innerHTML) paragraph.innerHTML = html;
-  }
   const blocksOf = (parent: Element | null): Element[] =>
     [...(parent?.children ?? [])].filter(
       (block) => !block.matches(LEFT_OUT) && !(step && block.matches(FIGURES)),
@@ -54,7 +51,7 @@ export function readStep(page: HTMLElement, stepId: string | undefined, lab: Lab
       .filter(({ link }) => link === undefined)
       .map((task) => ({
         ...task,
-        text: wordForRoom(task.text),
+        text: task.presenting?.text ?? task.text,
         action: nameAction(linesOf(task)),
         followsPrediction: task.presenting?.followsPrediction,
       })),

@@ -1,21 +1,14 @@
 /* Runs one step of a chapter in its lab, a task at a time. */
-import { parseWait } from '../../labs/topology/action.ts';
 import { findKeyTask } from '../../labs/host/protocol/key-task.ts';
+import { linesOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
-import { fillInCommand } from '../chapter/stepper/task-subjects.ts';
+import { parseWait } from '../../labs/topology/action.ts';
 import { addCustomerRequest } from '../diagram/customer-request.ts';
 import { formatFault } from '../ui/format-fault.ts';
 import { StuckError, type Outcome, type Stage } from './deck.ts';
 import type { LabDriver, Moment } from './lab-driver.ts';
 import { Pace } from './pace.ts';
-import {
-  DELETE_POD,
-  isReadOnly,
-  linesOf,
-  nameAction,
-  reportAction,
-  type Screen,
-} from './screens.ts';
+import { isReadOnly, nameAction, type Screen } from './screens.ts';
 import { until } from './until.ts';
 
 /** How long a check may take to notice an action, in real time. */
@@ -140,17 +133,17 @@ export class LabStage implements Stage {
         } else if (typeof line === 'string') {
           if (task.isTraced && line === task.command)
             lab.session.ask({ type: 'trace', isOn: true });
-          await type(line === DELETE_POD ? fillInCommand(line, lab.session) : line);
+          await type(line);
         } else if (isSecret) await lab.inject(line);
         else {
           begin({ note: formatFault(line) });
           await pace.beforeChange();
           await lab.inject(line);
-          end({ note: `✓ ${reportAction(formatFault(line))}` });
+          end({ note: `✓ ${formatFault(line)}` });
         }
       }
       if (outcome.length === 0 && linesOf(task).length > 0) {
-        end({ note: `✓ ${reportAction(nameAction(linesOf(task)))}` });
+        end({ note: `✓ ${nameAction(linesOf(task))}` });
       }
       await this.#awaitCheck(at, pace);
       if (settleSeconds) await pace.wait(settleSeconds);

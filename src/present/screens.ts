@@ -1,9 +1,9 @@
 /* The order of a step's screens, and what the forward button says on each. It needs no DOM. */
 import { findAnsweringTask, findKeyTask } from '../../labs/host/protocol/key-task.ts';
-import { asLine, parseWait } from '../../labs/topology/action.ts';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
-import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
+import { linesOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import type { ChecklistTask } from '../../labs/lessons/kit/definition/steps.ts';
+import { parseWait } from '../../labs/topology/action.ts';
 import { formatFault } from '../ui/format-fault.ts';
 
 export interface TaskOutline extends Omit<ChecklistTask, 'hint'> {
@@ -121,19 +121,6 @@ export function labelForward(
   return kind === 'ask' || isSpoiler ? 'Find out' : action.replace(NEW_NAME, '…');
 }
 
-export const DELETE_POD = 'kubectl delete pod POD';
-
-/**
- * What a task runs. A solution can't name a pod, so it deletes all of the shop's where the task
- * says to delete one. The room would notice.
- */
-export function linesOf(task: ChecklistTask): readonly (string | Fault)[] {
-  const isForOne = task.command === DELETE_POD && task.text.startsWith('Delete');
-  return solutionOf(task).map((action) =>
-    isForOne && action === 'kubectl delete pods -l app=shop' ? DELETE_POD : asLine(action),
-  );
-}
-
 const READ_ONLY = [
   /^kubectl (?:get|describe|events|logs|explain|auth|top)\b/,
   /^(?:etcdctl (?:get|endpoint|member list)|crictl (?:ps|pods)|systemctl status)\b/,
@@ -162,24 +149,10 @@ export function nameAction(solution: readonly (string | Fault)[]): string {
     );
     return [formatFault(first), ...new Set(hosts.filter((one) => one !== hosts[0]))].join(' and ');
   }
-  if (first === DELETE_POD) return 'Delete a pod';
   const others = new Set(acts).size - 1;
   const rest = others > 0 ? ` and ${others} more` : '';
   const isShort = (first + rest).length <= COMMAND_MAX_CHARACTERS && !/[\n`]/.test(first);
   const start = COMMAND_START.exec(first)?.[0];
   if (!isShort && start === undefined) return others > 0 ? 'Run the commands' : 'Run the command';
   return `Run \`${isShort ? first : `${start}…`}\`${rest}`;
-}
-
-const IRREGULAR_VERBS: Readonly<Record<string, string>> = {
-  Drop: 'Dropped',
-  Freeze: 'Froze',
-  Skip: 'Skipped',
-  Stop: 'Stopped',
-  Unfreeze: 'Unfroze',
-};
-
-/** Puts an action's name in the past tense. */
-export function reportAction(action: string): string {
-  return action.replace(/^\w+/, (verb) => IRREGULAR_VERBS[verb] ?? verb.replace(/e?$/, 'ed'));
 }

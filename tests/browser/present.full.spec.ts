@@ -154,7 +154,7 @@ sampled(test)(
     await page.evaluate(() => (location.hash = 'when-the-control-plane-goes-down'));
     await expect(forward(page)).toHaveText('Ask the room');
     await press(page, 'PageDown', 2);
-    await expect(caption(page)).toContainText('✓ Stopped kube-apiserver on cp-1');
+    await expect(caption(page)).toContainText('✓ Stop kube-apiserver on cp-1');
     await expect(diagram(page)).not.toContainText('shutting down');
     await expectOutage(page);
     expect(await page.evaluate(pressAgainWhileRunning)).toContain('$ kubectl get pods');

@@ -614,7 +614,7 @@ export const lab = declareLab({
       tasks: [
         {
           id: 'jump',
-          text: 'Open the lab’s clock, and jump 366 days ahead.',
+          text: 'Move the lab’s clock 366 days ahead.',
           hint: 'The clock is above the diagram. Under “Calendar”, choose “+366 days”.',
           solution: [{ kind: 'jump-calendar', days: 366 }, 'sleep 20'],
           check: reached(checkExpired),

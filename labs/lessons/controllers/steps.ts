@@ -204,7 +204,7 @@ export const lab = declareLab({
       essentialAction: 'power-off',
       tasks: [
         { id: 'stop', ...manifestTask('stop', MANAGER, 'Stop the controller manager again.') },
-        { id: 'off', ...powerTask('off', ['worker-1'], 'Power off `worker-1` in the diagram.') },
+        { id: 'off', ...powerTask('off', ['worker-1'], 'Power off `worker-1`.') },
         {
           id: 'wait',
           ...waitTask(

@@ -65,6 +65,7 @@ export const lab = declareLab({
         {
           id: 'nodes',
           text: 'In the terminal, list the nodes: `kubectl get nodes`.',
+          presenting: { text: 'List the nodes: `kubectl get nodes`.' },
           hint: 'Select the terminal, type the command and press Enter.',
           command: 'kubectl get nodes',
           marks: ['control-plane'],
@@ -151,6 +152,7 @@ export const lab = declareLab({
         {
           id: 'keys-again',
           text: 'List the keys again. The Up arrow brings back earlier commands.',
+          presenting: { text: 'List the keys again.' },
           hint: 'It’s the same command as in the first task.',
           command: LIST_KEYS,
           marks: [],
@@ -182,6 +184,7 @@ export const lab = declareLab({
             'kube-scheduler',
             'Select the scheduler in the diagram, and stop it.',
           ),
+          presenting: { text: 'Stop the scheduler.' },
         },
         {
           id: 'create',

@@ -52,6 +52,7 @@ export const lab = declareLab({
         {
           id: 'off',
           ...powerTask('off', ['cp-1'], 'Power off `cp-1` with its switch.'),
+          presenting: { text: 'Power off `cp-1`.' },
         },
         {
           id: 'change',

@@ -187,7 +187,10 @@ export const lab = declareLab({
         some('appRequest', { result: 'ok', isRecent: true }),
       ],
       tasks: [
-        proxyTask('Freeze', 'Select `kube-proxy` on `worker-1`, and freeze it.'),
+        {
+          ...proxyTask('Freeze', 'Select `kube-proxy` on `worker-1`, and freeze it.'),
+          presenting: { text: 'Freeze `kube-proxy` on `worker-1`.' },
+        },
         {
           id: 'request',
           answersPrediction: true,
@@ -269,6 +272,7 @@ export const lab = declareLab({
         {
           id: 'off',
           ...powerTask('off', ['worker-1'], 'Power off `worker-1` with its switch.'),
+          presenting: { text: 'Power off `worker-1`.' },
           check: undoing(power('off', 'worker-1'), 'kubelet'),
         },
         {

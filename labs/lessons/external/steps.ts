@@ -83,7 +83,7 @@ export const lab = declareLab({
       tasks: [
         {
           id: 'off',
-          ...powerTask('off', ['cp-1', 'cp-2'], 'Power off `cp-1` and `cp-2` in the diagram.'),
+          ...powerTask('off', ['cp-1', 'cp-2'], 'Power off `cp-1` and `cp-2`.'),
         },
         {
           id: 'write',

@@ -295,10 +295,8 @@ export const lab = declareLab({
       tasks: [
         {
           id: 'partition',
-          text:
-            'Select `worker-1` in the diagram. Under All actions, partition it ' +
-            'from `worker-2`.',
-          hint: '“Partition from worker-2” is at the end of that list.',
+          text: 'Partition `worker-1` from `worker-2`.',
+          hint: 'Select `worker-1` in the diagram. “Partition from worker-2” is at the end of All actions.',
           select: 'worker-1',
           solution: [{ kind: 'cut', from: 'worker-1', to: 'worker-2' }],
           check: partition('worker-1', ['worker-2']),

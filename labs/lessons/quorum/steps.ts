@@ -225,9 +225,9 @@ export const lab = declareLab({
         },
         {
           id: 'partition',
-          text: 'In the diagram, partition the links from `etcd-1` to the other members.',
+          text: 'Partition the links from `etcd-1` to the other members.',
           hint:
-            'Select a line between two members, then choose “Partition”. Do the same ' +
+            'In the diagram, select a line between two members, then choose “Partition”. Do the same ' +
             'for the other.',
           solution: setLinks('cut'),
           check: partition('etcd-1', ['etcd-2', 'etcd-3']),

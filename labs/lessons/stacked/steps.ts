@@ -236,7 +236,7 @@ export const lab = declareLab({
         },
         {
           id: 'off',
-          ...powerTask('off', ['cp-3'], 'Select `cp-3` in the diagram, and power it off.'),
+          ...powerTask('off', ['cp-3'], 'Power off `cp-3`.'),
         },
         {
           id: 'write',

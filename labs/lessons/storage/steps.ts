@@ -384,7 +384,7 @@ export const lab = declareLab({
       tasks: [
         {
           id: 'off',
-          ...powerTask('off', ['worker-1'], 'Fence `worker-1`, by powering it off in the diagram.'),
+          ...powerTask('off', ['worker-1'], 'Fence `worker-1`, by powering it off.'),
           check: failure.fenced,
         },
         {

@@ -6,7 +6,6 @@ import type { ChecklistTask } from '../../../labs/lessons/kit/definition/steps.t
 import { pageFiles, readPageSource } from '../../../src/curriculum/page-files.ts';
 import { classifyLine, classifyMark, findMarks } from '../../../src/present/marked-cells.ts';
 import { offerOf } from '../../../src/present/offer.ts';
-import { dropInstructions, wordForRoom } from '../../../src/present/room-wording.ts';
 import { findAnsweringTask } from '../../../labs/host/protocol/key-task.ts';
 import { isReadOnly } from '../../../src/present/screens.ts';
 
@@ -73,41 +72,43 @@ test('unless it’s marked, an answer comes early only before a spoiler or a rev
   ]);
 });
 
-/** Roughly as HTML, and without those that a room never gets. */
+const SOLO_SENTENCE = /<span class="print:hidden">.*?<\/span>/gs;
+
+/** Without the text that a room never gets. */
 function paragraphsOf(body: string): string[] {
   return body
     .replace(/<(Tangent|ArticleOnly|Opening)\b.*?<\/\1>|<\/?LabOnly>/gs, '')
+    .replace(SOLO_SENTENCE, '')
     .split(/\n{2,}/)
-    .filter((paragraph) => /^\w/.test(paragraph))
-    .map((paragraph) => wordForRoom(paragraph.replace(/\b_(.+?)_\b/gs, '<em>$1</em>')));
+    .filter((paragraph) => /^[\w`]/.test(paragraph))
+    .map((paragraph) => paragraph.replace(/\s+/g, ' '));
 }
 
-test('a room loses only the sentences in LabOnly that ask for a control', () => {
-  expect(dropInstructions('It’s off. Open the <em>Network</em> tab. etcd is red.')).toBe(
-    'It’s off. etcd is red.',
-  );
-  const shared = steps.flatMap(({ body }) =>
-    paragraphsOf(body.replace(/<LabOnly>.*?<\/LabOnly>/gs, '')),
-  );
-  expect(shared.filter((text) => dropInstructions(text) !== text)).toEqual([]);
+test('a room loses only sentences that an article leaves out too', () => {
+  const shared = steps.map(({ body }) => body.replace(/<LabOnly>.*?<\/LabOnly>/gs, ''));
+  expect(steps.flatMap(({ body }) => body.match(SOLO_SENTENCE) ?? [])).not.toEqual([]);
+  expect(shared.flatMap((body) => body.match(SOLO_SENTENCE) ?? [])).toEqual([]);
 });
 
 test('no task or text tells the room to use a reader’s controls', () => {
   // No key operates the quorum control, so the presenter does select its members.
   const SOLO = [
-    /(?:^|[.,] |and )(?:select(?! members)|click|press) /i,
+    /(?:^|[.,] |and )(?:select(?! members)|click|press|hover|drag|tap) /i,
+    /(?:^|[.,] )(?:open|switch to|choose|use) (?:the )?_/i,
+    /(?:^|\. )If you\b[^.]*, try\b/,
     /^Leave .+ for the next step/,
-    /Up arrow|arrows under|All actions|lab’s clock/,
+    /Up arrow|arrows under|All actions|Open the lab’s clock|with its switch/,
     /^In the (?:diagram|terminal)|\b(?:off|stop)\b[^,.]* in the diagram/i,
   ];
   const texts = steps.flatMap(({ body, tasks }) => [
-    ...tasks.map(({ text }) => wordForRoom(text)),
-    ...paragraphsOf(body).map(dropInstructions),
+    ...tasks.map(({ presenting, text }) => presenting?.text ?? text),
+    ...paragraphsOf(body),
   ]);
-  expect(texts.filter((text) => SOLO.some((one) => one.test(text)))).toEqual([]);
-  expect(wordForRoom('Select `kube-proxy` on `worker-1`, and freeze it.')).toBe(
-    'Freeze `kube-proxy` on `worker-1`.',
-  );
+  const advice = 'Reword it, or use `presenting.text` or <span class="print:hidden">.';
+  expect(
+    texts.filter((text) => SOLO.some((one) => one.test(text))),
+    advice,
+  ).toEqual([]);
 });
 
 test('a task with `presenting` can be presented, and its evidence changes nothing', () => {

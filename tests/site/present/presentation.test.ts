@@ -10,13 +10,7 @@ import {
 } from '../../../src/present/paginate.ts';
 import { Presentation } from '../../../src/present/presentation.ts';
 import { scaleFor } from '../../../src/present/scale.ts';
-import {
-  isReadOnly,
-  labelForward,
-  listScreens,
-  nameAction,
-  reportAction,
-} from '../../../src/present/screens.ts';
+import { isReadOnly, labelForward, listScreens, nameAction } from '../../../src/present/screens.ts';
 
 const question = {} as HTMLElement;
 const outline = {
@@ -136,13 +130,6 @@ test('the forward button names what it does', async () => {
   );
   expect(nameAction(['ssh cp-1 etcdctl get /registry/pods/default --prefix --keys-only'])).toBe(
     'Run `ssh cp-1 etcdctl get …`',
-  );
-});
-
-test('a finished action is reported in the past tense', () => {
-  const actions = ['Start etcd', 'Stop etcd', 'Power off cp-1', 'Freeze etcd', 'Restore it'];
-  expect(actions.map(reportAction).join()).toBe(
-    'Started etcd,Stopped etcd,Powered off cp-1,Froze etcd,Restored it',
   );
 });
 

@@ -55,6 +55,8 @@ export interface ChecklistTask {
 
 /** What a room is shown with a task, where a solo reader would have time to look around. */
 export interface Presenting {
+  /** Replaces a text that tells a solo reader which control to use. */
+  readonly text?: string;
   /** Draws a customer's request in the diagram, until the next task and at its key moment. */
   readonly showsCustomer?: true;
   /** The prediction asks about the cluster as the earlier tasks leave it, so it waits for them. */
