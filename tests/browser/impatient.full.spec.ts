@@ -125,6 +125,20 @@ sampled(test)(
   },
 );
 
+test('Ctrl-C cancels a Run that waits for the lab’s code', async ({ page }) => {
+  await stallLabs(page);
+  const download = Promise.withResolvers<void>();
+  await page.route('**/mount-lab*.js', (route) => download.promise.then(() => route.fallback()));
+  await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
+  const run = page.getByRole('button', { name: /^Run curl/ });
+  await run.click();
+  await expect(page.locator('q-run', { has: run })).toContainText('Sent to the lab');
+  await page.keyboard.press('Control+c');
+  await expect(page.locator('.q-first-screen textarea')).toHaveValue('\x03');
+  download.resolve();
+  await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
+});
+
 sampled(test)('Ctrl-C cancels Run all while the lab starts', async ({ page }) => {
   await page.route('**/kubernetes-worker-*.js', () => undefined);
   await page.goto('/rehearse/check-etcd-health/', { waitUntil: 'commit' });
