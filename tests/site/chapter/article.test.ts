@@ -45,7 +45,8 @@ describe.each(chapters)('the article of $address', (chapter) => {
   });
 
   test('has nothing of the lab', () => {
-    const controls = /q-checklist|q-repeat|data-open-file|<q-container|demo-same-failures|"checkbox"/g;
+    const controls =
+      /q-checklist|q-repeat|data-open-file|<q-container|demo-same-failures|"checkbox"/g;
     expect(allOf(text, controls)).toEqual([]);
     expect(allOf(html, /data-worker=|data-lesson=|Stepper\.astro/g)).toEqual([]);
     expect(links.filter((href) => href.startsWith('#diagram:'))).toEqual([]);
