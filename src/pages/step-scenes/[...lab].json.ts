@@ -1,4 +1,4 @@
-/* What a phone draws in each step's text. A lab's scenes are alike, so each is a patch to the last. */
+/* What a phone draws in each step's text. Each scene is a patch to the one before it. */
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { getCollection } from 'astro:content';
 import { createPatch } from '../../../labs/host/protocol/scene-patch.ts';
