@@ -102,8 +102,9 @@ export default defineConfig({
       ...projectsOf('full', full),
       ...(wantsDeepSet ? projectsOf('deep', listDeepTests(), { DEEP: '1' }) : []),
     ],
-    // Tests read these files without importing them, so `--changed` can't tell which tests do.
+    // What `--changed` can't trace: the engine, which Node loads, and files that tests read or run.
     forceRerunTriggers: [
+      'labs/**/!(*.test.ts|README.md)',
       '{package.json,package-lock.json,vitest.config.ts}',
       'tests/!(browser|tidy)/**/!(*.ts|README.md)',
       '{command,deploy}/**',

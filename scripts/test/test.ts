@@ -9,7 +9,7 @@ import { failure, formatResults, type Result } from './runner/results.ts';
 import { root, runNode } from './runner/run-node.ts';
 import { buildSite, PLAYWRIGHT, runSet, type TestSet } from './runner/run-set.ts';
 
-const USAGE = `Usage: npm test | npm run test:full | test:changed | test:deep -- [OPTION...] [FILTER...]
+const USAGE = `Usage: npm run test[:full|:changed|:deep] -- [OPTION...] [FILTER...]
 
   FILTER          run only the test files whose path contains this
   --bail          stop each test runner at its first failure
@@ -109,7 +109,7 @@ async function testChanged(): Promise<Result[]> {
     shouldBuild: false,
     playwrightArgs: [`--only-changed=${base}`],
     vitestArgs: [`--changed=${base}`],
-    // Nearly every test imports the list of all labs, so `--changed` would run the whole set.
+    // `--changed` would run the whole set, as for any other file in labs/.
     ...(labs.length > 0 && {
       env: { ...AS_IN_CI, QUORATE_LAB: labs.join(), QUORATE_SUBJECTS: labs.join() },
       vitestArgs: [

@@ -62,7 +62,7 @@ function findMissingNeighbors(readme: string): string[] {
   const below = sourcePaths.filter((path) => path.startsWith(`${folder}/`));
   return findPaths(readme)
     .filter((path) => /^[\w.].*(?:\/|\.(?:tsx?|astro|mjs|css))$/.test(path))
-    .filter((path) => !FROM_ROOT.test(path) && path !== 'dist/')
+    .filter((path) => !FROM_ROOT.test(path) && path !== 'dist/' && !sourcePaths.includes(path))
     .filter((path) => !existsSync(posix.join(folder, path)))
     .filter((path) => !below.some((one) => one.includes(`/${path}`)))
     .map((path) => `${readme}: ${path}`);
