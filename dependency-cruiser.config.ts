@@ -156,7 +156,8 @@ const buildOnly = '^src/(?:tested/|figures/topologies\\.ts$|pages/pages\\.json\\
 
 /** What pages load from labs/, with the only code that each may load in turn. */
 const loadedByPages = {
-  [PROTOCOL]: [PROTOCOL],
+  [PROTOCOL]: [PROTOCOL, STEPS],
+  '^labs/topology/action\\.ts$': [],
   [ACCOUNT]: [ACCOUNT],
   [DESIGNER]: [DESIGNER, STEPS],
   // Pages get only the text of other lessons' steps: see scripts/build/plugins/lesson-text.ts.
