@@ -1,7 +1,5 @@
 /* What a step declares about its key moment. The lab, the article and Present all read it here. */
-import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
 import type { ChecklistTask, StepText } from '../../lessons/kit/definition/steps.ts';
-import { parseWait } from '../../topology/action.ts';
 
 type TaskMarks = Pick<
   ChecklistTask,
@@ -30,14 +28,4 @@ export function findAnsweringTask(tasks: readonly TaskMarks[]): number {
 /** The view that shows a step's point. */
 export function keyViewOf({ keyView, view }: StepText): NonNullable<StepText['view']> {
   return keyView ?? view ?? 'architecture';
-}
-
-/** A check can pass before its effect shows, so a task includes its solution's last wait. */
-export function findFinalWait(task: Pick<ChecklistTask, 'solution'> | undefined): number {
-  return parseWait(task?.solution?.at(-1)) ?? 0;
-}
-
-/** The solver has finished a task once it has only this many of the step's lines left. */
-export function countLinesAfter(tasks: readonly ChecklistTask[], task: number): number {
-  return tasks.slice(task + 1).flatMap(solutionOf).length;
 }

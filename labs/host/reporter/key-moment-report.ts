@@ -4,10 +4,10 @@ import type { StepText } from '../../lessons/kit/definition/steps.ts';
 import type { InsideQuery, Story } from '../../observers/inside/inside-shape.ts';
 import { parseWait } from '../../topology/action.ts';
 import type { KeepInsideRequest, KeptInside } from '../protocol/history.ts';
-import { countLinesAfter, findFinalWait, findKeyTask } from '../protocol/key-task.ts';
+import { findKeyTask } from '../protocol/key-task.ts';
 import type { Input } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
-import { canShowPoint } from '../steps/point-times.ts';
+import { canShowPoint, countLinesAfter } from '../steps/point-times.ts';
 import type { Reporter } from './reporter.ts';
 
 interface Context {
@@ -40,7 +40,7 @@ export class KeyMomentReport {
     this.#view = view;
     const { tasks = [] } = this.#step;
     this.#key = findKeyTask(tasks);
-    this.#waitUs = findFinalWait(tasks[this.#key]) * SECOND;
+    this.#waitUs = (parseWait(tasks[this.#key]?.solution?.at(-1)) ?? 0) * SECOND;
     this.#linesAfter = countLinesAfter(tasks, this.#key);
     // It's too late for a task that has already ticked.
     this.#doneUs = this.#readDoneUs() ?? -1;

@@ -1,5 +1,7 @@
 /* Finds when the facts that a step's point asserts held, in the history's scenes. */
+import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
 import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
+import type { ChecklistTask } from '../../lessons/kit/definition/steps.ts';
 import { holdAll, type Fact } from '../../observers/account/facts.ts';
 import type { HistoryLog } from '../../observers/history/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
@@ -49,6 +51,11 @@ export function addPointTimes(
 /** Whether a scene can stand for a step's key moment. Any can, if the step asserts no facts. */
 export function canShowPoint({ declared }: Declared, step: string, scene: Scene): boolean {
   return holdIn(scene, declared?.find(({ id }) => id === step)?.asserts);
+}
+
+/** The solver has finished a task once it has only this many of the step's lines left. */
+export function countLinesAfter(tasks: readonly ChecklistTask[], task: number): number {
+  return tasks.slice(task + 1).flatMap(solutionOf).length;
 }
 
 function holdIn(scene: Scene, facts: readonly Fact[] | undefined): boolean {

@@ -5,10 +5,11 @@ import type { SceneReader } from '../../observers/history/whole-scene.ts';
 import { tellStory } from '../../observers/inside/index.ts';
 import type { InsideView, Story } from '../../observers/inside/inside-shape.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { countLinesAfter, keyViewOf } from '../protocol/key-task.ts';
+import { keyViewOf } from '../protocol/key-task.ts';
 import type { TaskMoment } from '../protocol/step-scene.ts';
 import type { Session } from '../session.ts';
 import { playStep } from './play-step.ts';
+import { countLinesAfter } from './point-times.ts';
 
 const STORIES: readonly InsideView[] = ['etcd', 'scheduler', 'controllers', 'kubelet', 'rules'];
 

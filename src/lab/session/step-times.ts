@@ -1,5 +1,6 @@
 /* Where a step is in the run's history. */
-import { findFinalWait, findKeyTask } from '../../../labs/host/protocol/key-task.ts';
+import { findKeyTask } from '../../../labs/host/protocol/key-task.ts';
+import { parseWait } from '../../../labs/topology/action.ts';
 import type { RecordedInput, StepResult } from '../../../labs/host/protocol/protocol.ts';
 import { parseSetupMark } from '../../../labs/host/protocol/setup-mark.ts';
 import type { ChecklistTask, StepText } from '../../../labs/lessons/kit/definition/steps.ts';
@@ -48,12 +49,12 @@ export function findKeyMoment(
  * for that wait, as far as the record proves that it passed with no other action.
  */
 function findWaitEnd(
-  task: ChecklistTask,
+  { solution }: ChecklistTask,
   doneUs: number,
   inputs: readonly RecordedInput[],
 ): number {
-  const seconds = findFinalWait(task);
-  if (seconds === 0) return doneUs;
+  const seconds = parseWait(solution?.at(-1));
+  if (!seconds) return doneUs;
   const actions = inputs.filter(
     ({ input }) => input.type === 'fault' || (input.type === 'type' && input.text.includes('\r')),
   );
