@@ -2,20 +2,22 @@
 // it fails, so that one run names every failure.
 //
 // The site is packed and exported below a base path, because a link that works there works
-// everywhere. Without a team folder, it uses tests/team/kept, written for earlier releases.
+// everywhere. Without a team folder, it uses an upgraded copy of tests/team/kept.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packed } from '../../command/site.mjs';
 import { teamFolder } from '../../src/curriculum/team-folder.ts';
+import { copyKept, upgradeLabs } from '../../tests/team/upgrade.ts';
 import { hasTeam, printFailures, runChecks, runInTurn } from './checks.ts';
 
+const keptCopy = upgradeLabs(copyKept());
 const site = mkdtempSync(join(tmpdir(), 'quorate-check-'));
 const env = {
   QUORATE_BASE: '/learn/k8s/',
   QUORATE_DIST: site,
   QUORATE_PACK: packed,
-  QUORATE_TEAM: hasTeam ? teamFolder : 'tests/team/kept',
+  QUORATE_TEAM: hasTeam ? teamFolder : keptCopy,
 };
 const build = [
   { name: 'pack', args: ['scripts/release/pack.mjs'] },
@@ -25,7 +27,7 @@ const build = [
 const hasSlowRules = !process.argv.includes('--before-full-tests');
 
 const results = [...(await runInTurn(build, env)), ...(await runChecks({ env, hasSlowRules }))];
-for (const folder of [site, packed]) rmSync(folder, { recursive: true, force: true });
+for (const folder of [site, packed, keptCopy]) rmSync(folder, { recursive: true, force: true });
 
 printFailures(results);
 console.log();

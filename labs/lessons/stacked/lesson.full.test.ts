@@ -52,7 +52,9 @@ test('each step says what is missing after an early look or a skipped task', asy
 test('a lab on an earlier generation has the same checks', async () => {
   const { run } = await openLab({ ...lesson, topology: { ...lesson.topology, generation: 4 } });
   const lookEarly = `${GET_NODES} --server https://cp-1:6443`;
-  expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`, lookEarly)).not.toBe('passed');
+  expect(run('member', `ssh cp-2 mv ${MANIFESTS}/etcd.yaml /root/`, lookEarly)).toContain(
+    'for a minute',
+  );
 });
 
 test('powering a node off and on doesn’t count as moving a manifest back', async () => {
