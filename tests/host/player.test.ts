@@ -12,17 +12,17 @@ import { checkActions } from '../../labs/topology/check-action.ts';
 const lesson = findLesson('playground/etcd-3')!;
 const TEXT = "it's $HOME\nEOF\n";
 const EVERY_KIND: readonly Action[] = [
-  { path: '/tmp/a.txt', text: TEXT },
-  'cp /tmp/a.txt /tmp/b.txt',
-  { machine: 'etcd-2', path: '/tmp/c.txt', text: TEXT },
-  { machine: 'etcd-2', command: "cp /tmp/c.txt '/tmp/d e.txt'" },
+  { path: '/srv/a.txt', text: TEXT },
+  'cp /srv/a.txt /srv/b.txt',
+  { machine: 'etcd-2', path: '/srv/c.txt', text: TEXT },
+  { machine: 'etcd-2', command: "cp /srv/c.txt '/srv/d e.txt'" },
   'sleep 3',
   { kind: 'power-off', machine: 'etcd-3' },
 ];
 
 function expectEveryEffect({ cluster }: Session): void {
-  expect(cluster.machine('workstation').files.read('/tmp/b.txt')).toBe(TEXT);
-  expect(cluster.machine('etcd-2').files.read('/tmp/d e.txt')).toBe(TEXT);
+  expect(cluster.machine('workstation').files.read('/srv/b.txt')).toBe(TEXT);
+  expect(cluster.machine('etcd-2').files.read('/srv/d e.txt')).toBe(TEXT);
   expect(cluster.machine('etcd-3').isOn).toBe(false);
 }
 
@@ -74,9 +74,9 @@ test('it ends what the reader left running, and waits for a host to reboot', asy
   session.input({ type: 'type', terminal: 'workstation', text: 'ssh etcd-1\r' });
   session.runTo(session.nowUs + SECOND);
   runPreloaded(
-    playTask(session, ['touch /tmp/here', { kind: 'reboot', machine: 'etcd-2' }, 'sleep 2']),
+    playTask(session, ['touch /srv/here', { kind: 'reboot', machine: 'etcd-2' }, 'sleep 2']),
   );
-  expect(session.cluster.machine('workstation').files.isFile('/tmp/here')).toBe(true);
+  expect(session.cluster.machine('workstation').files.isFile('/srv/here')).toBe(true);
 
   expect(session.cluster.machine('etcd-2').isOn).toBe(false);
   expect(runPreloaded(actionTask(session, { machine: 'etcd-2', command: 'true' }))).toBe(0);

@@ -14,16 +14,16 @@ import { incident as template } from '../../../scripts/generate/new/incident.ts'
 import { Attempt, codeFor } from '../../incidents/attempt.ts';
 
 const CORDON: readonly course.Action[] = [
-  { path: '/tmp/cordon.sh', text: 'kubectl cordon worker-1\n' },
-  'sh /tmp/cordon.sh',
+  { path: '/srv/cordon.sh', text: 'kubectl cordon worker-1\n' },
+  'sh /srv/cordon.sh',
 ];
-const MARK = { machine: 'worker-1', command: 'touch /tmp/checked' };
+const MARK = { machine: 'worker-1', command: 'touch /srv/checked' };
 const isUncordoned: course.Expectation = {
   asserts: [course.none('node', { isCordoned: true })],
   otherwise: 'A node is cordoned.',
 };
 const isMarked: course.Expectation = {
-  run: { machine: 'worker-1', command: 'test -f /tmp/checked' },
+  run: { machine: 'worker-1', command: 'test -f /srv/checked' },
   otherwise: 'The node wasn’t checked.',
 };
 
@@ -76,13 +76,13 @@ describe('in a step', () => {
   });
 
   test('a command that passed before the previous task was done doesn’t count', async () => {
-    const isHere = { run: 'test -f /tmp/cordon.sh', otherwise: 'It’s gone.' };
-    const removed = course.goal(({ file }) => file!('workstation', '/tmp/cordon.sh') && 'Not yet.');
+    const isHere = { run: 'test -f /srv/cordon.sh', otherwise: 'It’s gone.' };
+    const removed = course.goal(({ file }) => file!('workstation', '/srv/cordon.sh') && 'Not yet.');
     const session = await openSession({
       lesson: labOf(taskOf('rm', removed), taskOf('back', isHere)),
     });
     session.runTo(session.nowUs + 2 * SECOND);
-    runPreloaded(playTask(session, ['rm /tmp/cordon.sh', 'sleep 10']));
+    runPreloaded(playTask(session, ['rm /srv/cordon.sh', 'sleep 10']));
     expect(session.checkSteps()[0]).toMatchObject({ tasksDone: 1, why: 'It’s gone.' });
   });
 
