@@ -40,5 +40,3 @@ export const allHealthy: StateCheck = waitUntil(
   ({ scene }) => isWhole(scene),
   ({ scene }) => (countHostsOff(scene) > 0 ? '' : undefined),
 );
-
-/* The goals that these steps had before they were checklists. */

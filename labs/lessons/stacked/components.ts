@@ -37,8 +37,6 @@ export function countStopped(scene: Scene, name: string): number {
   return staticPods(scene, name).filter((pod) => !pod.hasManifest || pod.isFrozen).length;
 }
 
-/* The goals that these steps had before they were checklists. */
-
 export const listedNotReady = once(
   (view) => !isNodeReady(view, 'cp-2'),
   'That was too soon. Give it a minute, then list them again.',

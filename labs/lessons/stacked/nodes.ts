@@ -102,5 +102,3 @@ function findFourthVoter({ scene }: LabView): string | undefined {
     'remove the new member. Then start again, and remove the failed member first.'
   );
 }
-
-/* The goals that these steps had before they were checklists. */

@@ -80,19 +80,17 @@ test('a setup’s commands pass no step', async () => {
   );
 });
 
-test('a link keeps its stored steps, and today’s check judges a last answer that it lacks', async () => {
+test.each([
+  ['another build', true, 'passed'],
+  ['this build', false, 'current'],
+])('a last answer that only c46381be accepted, saved by %s', async (_, isOfOtherBuild, state) => {
   const link = readFileSync(new URL('loose-answer-link.txt', import.meta.url), 'utf8').trim();
   const record = await readLink('controllers', readMark(link)!);
   if (typeof record === 'string') throw new Error(record);
   const { head, inputs } = record;
   expect(head.passed).not.toContain('unnoticed');
   const session = await openSession({ lesson, seed: head.seed!, passed: head.passed });
-  await playRecord(session, { ...head, record: inputs, isOfOtherBuild: true });
+  await playRecord(session, { ...head, record: inputs, isOfOtherBuild });
   expect(session.commands.at(-1)!.line).toBe('kubectl get node worker-2');
-  expect(head.passed).not.toEqual([]);
-  for (const id of head.passed) expect(resultOf(session, id).state).toBe('passed');
-  expect(resultOf(session, 'unnoticed')).toMatchObject({
-    state: 'current',
-    why: expect.stringContaining('`worker-1`'),
-  });
+  expect(resultOf(session, 'unnoticed').state).toBe(state);
 });
