@@ -11,12 +11,14 @@ import { parseSeed } from './protocol/seed.ts';
 import type {
   CommandResult,
   Divergence,
+  Input,
   RecordedInput,
   Replay,
   ReplayReport,
 } from './protocol/protocol.ts';
 import { findDivergence, findMissingTarget, resultsOf } from './records/index.ts';
 import type * as values from './records/values/index.ts';
+import { UnlistedSteps } from './records/unlisted-steps.ts';
 import type { Session } from './session.ts';
 
 /** The polling interval and the timeout when waiting for a command that is slower in the replay. */
@@ -57,6 +59,8 @@ export function* replayTask(
   const { kernel, topology } = session.cluster;
   const replacer = isOfOtherBuild ? yield* makeReplacer(session, record) : undefined;
   kernel.decisions.expect(record.flatMap(({ decisions = [] }) => decisions));
+  const unlisted = maybeFollowSteps(session, replay);
+  const lastAction = record.findLastIndex(({ input }) => isAction(input));
   let missingTarget: string | undefined;
   let lateUs = 0;
   let terminal = '';
@@ -71,6 +75,7 @@ export function* replayTask(
       if (recorded.isAtPrompt) yield* runUntil(session, () => session.hasPrompt(terminal), between);
       lateUs = session.nowUs - recorded.atUs;
     }
+    if (index === lastAction) unlisted?.noteLastAction(session.view);
     const input = replacer?.rewrite(recorded.input, index, session.record.length) ?? recorded.input;
     yield* session.repeat({ ...recorded, input, atUs: session.nowUs });
   }
@@ -88,6 +93,8 @@ export function* replayTask(
     : [];
   const divergence = yield* compareResults(session, saved, between);
   kernel.decisions.forgetUnused();
+  if (unlisted) session.passSteps(unlisted.find(session.view));
+  session.onObserve = undefined;
   return {
     replacements,
     ...(guesses.length > 0 && { guesses: guesses.length }),
@@ -101,6 +108,19 @@ export function* replayTask(
 export async function playRecord(session: Session, replay: Replay): Promise<ReplayReport> {
   const migrated = session.migration ? await session.migration.migrate(replay) : replay;
   return runPreloaded(replayTask(session, migrated));
+}
+
+/** A rewind leaves steps out on purpose, and a later part of a replay has only some inputs. */
+function maybeFollowSteps(session: Session, replay: Replay): UnlistedSteps | undefined {
+  if (!replay.isOfOtherBuild || replay.rechecksSteps || session.record.length > 0) return undefined;
+  const { cluster, lesson, passed } = session;
+  const unlisted = UnlistedSteps.follow(lesson, cluster.topology.generation!, passed);
+  session.onObserve = unlisted && ((view, program) => unlisted.observe(view, program));
+  return unlisted;
+}
+
+function isAction(input: Input): boolean {
+  return input.type === 'type' ? input.text.includes('\r') : input.type !== 'resize';
 }
 
 function* makeReplacer(

@@ -100,6 +100,8 @@ export class Session {
   /** Set by `complete`. */
   #controls: Controls | undefined;
   #expectations: Expectations | undefined;
+  /** Also gets what the lesson observes. */
+  onObserve: Lesson['observe'];
   readonly #traffic = new TrafficBuffer();
 
   constructor({ lesson, profile, seed, migration, passed = [] }: SessionOptions) {
@@ -169,10 +171,12 @@ export class Session {
     placeholdersOf(kernel).coversBuiltIn = runsRealInstalls(topology) && !startMarkdown;
     if (words.steps[0] && !startMarkdown) {
       this.#history.follow(new ProgramLog(this.cluster), (scene, program) => {
-        this.lesson.observe?.(this.#viewOf(scene), program);
+        const view = this.#viewOf(scene);
+        this.lesson.observe?.(view, program);
+        this.onObserve?.(view, program);
       });
     }
-    this.#expectations?.start(expectations, () => this.lesson.observe?.(this.#view));
+    this.#expectations?.start(expectations, () => this.lesson.observe?.(this.view));
     if (startIncident) this.incident = yield* startIncident(this.cluster, between);
     if (startMarkdown) this.markdown = yield* startMarkdown(this, between);
   }
@@ -233,6 +237,10 @@ export class Session {
     this.#requiredControls.solver?.resume(solving);
   }
 
+  get passed(): readonly string[] {
+    return this.#steps.passed;
+  }
+
   passSteps(ids: readonly string[]): void {
     this.#steps.pass(ids);
   }
@@ -277,7 +285,7 @@ export class Session {
     const { baseline } = this.#requiredControls;
     const starts = lesson.starts[step] ?? [];
     const isUnguided = lesson.words.steps.some(({ id, isUnguided }) => id === step && isUnguided);
-    return { cluster, baseline, view: this.#view, starts, workstation, isUnguided };
+    return { cluster, baseline, view: this.view, starts, workstation, isUnguided };
   }
 
   /** A terminal's output since the last call. */
@@ -310,11 +318,11 @@ export class Session {
 
   /** True if the step's check passes, regardless of earlier steps. */
   isDone(step: string): boolean {
-    return runCheck(this.lesson, step, this.#view) === undefined;
+    return runCheck(this.lesson, step, this.view) === undefined;
   }
 
   checkSteps({ hasTimes = false } = {}): StepResult[] {
-    const view = this.#view;
+    const view = this.view;
     const solver = this.#controls?.solver;
     return this.#steps.check(view, solver).map((found) => {
       const result = hasTimes ? addTaskTimes(this.lesson, found, view) : found;
@@ -354,7 +362,7 @@ export class Session {
     return this.#controls;
   }
 
-  get #view(): LabView {
+  get view(): LabView {
     return this.#viewOf(this.takeScene());
   }
 

@@ -28,17 +28,8 @@ const RACES: Readonly<Record<string, string>> = {
   'b6f1e498/tunnel': 'ssh worker-2 curl -sSf -m 3 -o /dev/null 10.100.183.101',
 };
 
-/**
- * An outcome also has the steps that its link doesn't list, but that the checks of the day passed.
- * No reader achieved those, so today's checks decide them. These are the ones that they decide
- * differently: `true` if the step passes, and `false` if one of its tasks is missing.
- */
-const UNSTORED_STEPS: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
-  // A script saved these without checking their steps, which a page always does.
-  'b6f1e498/kubeadm-token-and-key': { second: false, worker: false },
-  'ee9f1209/generation-6': { 'wrong-proof': true },
-  'f550f549/page-external': { 'one-member': false },
-};
+/** Steps that the reader had done ahead of their turn, which the checks of the day didn't count. */
+const GAINED_STEPS: Readonly<Record<string, string>> = { 'ee9f1209/generation-6': 'wrong-proof' };
 
 interface Expected extends Sample {
   readonly outcome: Outcome;
@@ -76,7 +67,7 @@ export async function expectSampleOpens(name: string): Promise<void> {
   }
   const recorded = outcome.steps.split(' ');
   const passed = steps.filter(
-    (id) => saved.passed.includes(id) || (UNSTORED_STEPS[name]?.[id] ?? recorded.includes(id)),
+    (id) => saved.passed.includes(id) || recorded.includes(id) || id === GAINED_STEPS[name],
   );
   await expectRestored(
     { ...sample, outcome: { ...outcome, steps: passed.join(' ') }, race: RACES[name] },
