@@ -56,7 +56,7 @@ const restart: Demo = {
     {
       id: 'crash',
       label: 'Crash the container on worker-2',
-      press: () => [{ kind: 'kill', machine: 'worker-2', unit: 'nginx', signal: 'SIGKILL' }],
+      press: [{ kind: 'kill', machine: 'worker-2', unit: 'nginx', signal: 'SIGKILL' }],
       isEnabled: isSettled,
     },
   ],
@@ -92,9 +92,7 @@ const request: Demo = {
       id: 'create',
       label: 'Create a pod on worker-2',
       deed: 'created a pod',
-      press: () => [
-        `kubectl run shop --image=nginx --overrides='{"spec":{"nodeName":"worker-2"}}'`,
-      ],
+      press: [`kubectl run shop --image=nginx --overrides='{"spec":{"nodeName":"worker-2"}}'`],
       isEnabled: isUnused,
     },
   ],

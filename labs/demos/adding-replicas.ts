@@ -3,6 +3,7 @@ import { anyOf, exactly, hasQuorum, none, select, some } from '../observers/acco
 import type { Scene } from '../observers/scene-shape.ts';
 import { allHostsOn, apiFails, apiIsUnsettled, apiMayFail, component } from './common-facts.ts';
 import { listsDeadServer, omitsLiveServer, someHostOff, usesEveryServer } from './common-facts.ts';
+import { listActions } from './demo.ts';
 import type { Demo, Phase, Switch } from './demo.ts';
 import type { Figure } from './figure.ts';
 import { deployShop } from './shop.ts';
@@ -97,8 +98,8 @@ const [first, second] = powerSwitches('cp-1', 'cp-2') as [Switch, Switch];
 const twoNodes: Switch = {
   id: 'both',
   label: 'Power of cp-1 and cp-2',
-  off: (state) => [...first.off(state), ...second.off(state)],
-  on: (state) => [...first.on(state), ...second.on(state)],
+  off: (state) => [...listActions(first.off, state), ...listActions(second.off, state)],
+  on: (state) => [...listActions(first.on, state), ...listActions(second.on, state)],
 };
 const compared = {
   ...common,

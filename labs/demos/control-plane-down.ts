@@ -53,7 +53,7 @@ export const controlPlaneDown: readonly Demo[] = [
       {
         id: 'crash',
         label: 'Crash the container on worker-2',
-        press: () => [{ kind: 'kill', machine: 'worker-2', unit: 'nginx', signal: 'SIGKILL' }],
+        press: [{ kind: 'kill', machine: 'worker-2', unit: 'nginx', signal: 'SIGKILL' }],
         isEnabled: (state) => podsOf(state, 'worker-2').some(({ isRunning }) => isRunning),
       },
     ],

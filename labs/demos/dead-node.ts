@@ -1,5 +1,6 @@
 import { anyOf, between, exactly, holdAll, none, some } from '../observers/account/facts.ts';
 import { appMayErr, isUnused, nodeIsReady } from './common-facts.ts';
+import { listActions } from './demo.ts';
 import type { Action, Button, Demo, Phase, Switch } from './demo.ts';
 import { deployShop, EMPTY_CLUSTER } from './shop.ts';
 import { move, powerSwitches } from './switches.ts';
@@ -115,7 +116,7 @@ spec:
 const untaintingPower: Switch = {
   ...power,
   on: (state) => [
-    ...power.on(state),
+    ...listActions(power.on, state),
     ...(holdAll(state.scene, [isTainted]) ? [`kubectl taint node ${NODE} ${TAINT}-`] : []),
   ],
 };
@@ -123,7 +124,7 @@ const untaintingPower: Switch = {
 const taint: Button = {
   id: 'taint',
   label: 'Mark the node out of service',
-  press: () => [`kubectl taint node ${NODE} ${TAINT}`],
+  press: [`kubectl taint node ${NODE} ${TAINT}`],
   isEnabled: ({ scene }) => holdAll(scene, [isOff, isEvicted, isUntainted]),
 };
 

@@ -89,7 +89,11 @@ export interface Button {
   readonly isEnabled?: (state: DemoState) => boolean;
 }
 
-export type Actions = (state: DemoState) => readonly ControlAction[];
+export type Actions = readonly ControlAction[] | ((state: DemoState) => readonly ControlAction[]);
+
+export function listActions(actions: Actions, state: DemoState): readonly ControlAction[] {
+  return typeof actions === 'function' ? actions(state) : actions;
+}
 
 export interface Phase {
   /** What the reader has done. It can't see the cluster, so it's no substitute for a fact. */

@@ -102,7 +102,7 @@ export const etcdSplitBrain: readonly Demo[] = [
       inTurn(3, {
         id: 'restore',
         label: 'Reconnect',
-        press: () => [
+        press: [
           ...MEMBERS.map((from, at): Action => ({ kind: 'mend', from, to: MEMBERS.at(at - 1)! })),
           'sleep 4',
         ],

@@ -13,7 +13,7 @@ const hasNoScheduler = component('kube-scheduler', { status: 'stopped' });
 const apply: Button = {
   id: 'apply',
   label: 'Run `kubectl apply -f shop.yaml`',
-  press: () => ['kubectl apply -f shop.yaml', 'sleep 8'],
+  press: ['kubectl apply -f shop.yaml', 'sleep 8'],
   isEnabled: ({ used }) => !used.includes('apply'),
 };
 
@@ -46,7 +46,7 @@ export const kubectlApply: readonly Demo[] = [
       {
         id: 'scheduler',
         label: 'Start the scheduler',
-        press: () => [{ kind: 'start', ...scheduler }, 'sleep 30'],
+        press: [{ kind: 'start', ...scheduler }, 'sleep 30'],
         isEnabled: ({ used }) => used.length === 1,
       },
     ],

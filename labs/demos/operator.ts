@@ -36,13 +36,13 @@ export const operator: Demo = {
     {
       id: 'create',
       label: 'Create a Website',
-      press: () => ['kubectl create -f website.yaml'],
+      press: ['kubectl create -f website.yaml'],
       isEnabled: isUnused,
     },
     {
       id: 'delete',
       label: 'Delete its Deployment',
-      press: () => ['kubectl delete deployment hello --wait=false'],
+      press: ['kubectl delete deployment hello --wait=false'],
       isEnabled: ({ scene }) => holdAll(scene, isSettled),
     },
   ],

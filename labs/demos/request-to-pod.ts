@@ -62,8 +62,8 @@ export const requestToPod: readonly Demo[] = [
       {
         id: 'proxy',
         label: 'kube-proxy on worker-1',
-        off: () => [{ ...proxy, signal: 'SIGSTOP' }],
-        on: () => [{ ...proxy, signal: 'SIGCONT' }],
+        off: [{ ...proxy, signal: 'SIGSTOP' }],
+        on: [{ ...proxy, signal: 'SIGCONT' }],
       },
       {
         id: 'replace',
@@ -105,7 +105,7 @@ export const requestToPod: readonly Demo[] = [
     goal: 'Send a request, and follow it',
     cluster,
     setup: [...deployShop(2), request],
-    controls: [{ id: 'request', label: 'Send a request', press: () => [request, 'sleep 1'] }],
+    controls: [{ id: 'request', label: 'Send a request', press: [request, 'sleep 1'] }],
     experiment: ['Send a request', 'Send another', 'Send a third', 'Send a fourth'].map((label) =>
       move('request', label),
     ),

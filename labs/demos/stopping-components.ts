@@ -116,7 +116,7 @@ const runtime: Demo = {
     {
       id: 'crash',
       label: 'Crash the container on worker-2',
-      press: () => [{ kind: 'kill', machine: NODE, unit: 'nginx', signal: 'SIGKILL' }],
+      press: [{ kind: 'kill', machine: NODE, unit: 'nginx', signal: 'SIGKILL' }],
       isEnabled: (state) => podsOf(state, NODE).some(({ isRunning }) => isRunning),
     },
   ],
@@ -214,9 +214,7 @@ const dns: Demo = {
     'kubectl run client --image=busybox -- sleep infinity',
     'kubectl wait --for=condition=Ready pod/client',
   ],
-  controls: [
-    { id: 'coredns', label: 'CoreDNS', off: () => [scaleDns(0)], on: () => [scaleDns(2)] },
-  ],
+  controls: [{ id: 'coredns', label: 'CoreDNS', off: [scaleDns(0)], on: [scaleDns(2)] }],
   experiment: stopThenStart('coredns', 'CoreDNS'),
   draws: { type: 'dns', traffic: ['name', 'ip'] },
   monitors: ['name', 'ip'],

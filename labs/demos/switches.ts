@@ -4,8 +4,8 @@ export function powerSwitches(...hosts: readonly string[]): Switch[] {
   return hosts.map((machine) => ({
     id: machine,
     label: `Power of ${machine}`,
-    off: () => [{ kind: 'power-off', machine }],
-    on: () => [{ kind: 'power-on', machine }],
+    off: [{ kind: 'power-off', machine }],
+    on: [{ kind: 'power-on', machine }],
   }));
 }
 
@@ -14,8 +14,8 @@ export function componentSwitch(id: string, label: string, machine: string, unit
   return {
     id,
     label,
-    off: () => [{ kind: 'stop', machine, unit }],
-    on: () => [{ kind: 'start', machine, unit }],
+    off: [{ kind: 'stop', machine, unit }],
+    on: [{ kind: 'start', machine, unit }],
   };
 }
 
@@ -23,8 +23,8 @@ export function zoneSwitches(...zones: readonly string[]): Switch[] {
   return zones.map((zone) => ({
     id: zone,
     label: `Power of ${zone}`,
-    off: () => [{ kind: 'zone-off', zone }],
-    on: () => [{ kind: 'zone-on', zone }],
+    off: [{ kind: 'zone-off', zone }],
+    on: [{ kind: 'zone-on', zone }],
   }));
 }
 

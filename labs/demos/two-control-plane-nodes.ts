@@ -31,8 +31,8 @@ export const twoControlPlaneNodes: readonly Demo[] = [
       {
         id: 'link',
         label: 'Network link between cp-1 and cp-2',
-        off: () => [{ kind: 'cut', ...link }],
-        on: () => [{ kind: 'mend', ...link }],
+        off: [{ kind: 'cut', ...link }],
+        on: [{ kind: 'mend', ...link }],
       },
     ],
     phases: [

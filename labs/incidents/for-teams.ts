@@ -6,7 +6,7 @@ export {
   withFiles,
   zonedTopology,
 } from '../topology/spec.ts';
-export type { Cause, Incident } from './incident.ts';
+export type { Action, Cause, Expectation, Incident } from './incident.ts';
 export { holds } from './lines/objects.ts';
 export { reboot, restartAddon, restartService, restartStaticPod } from './lines/restarts.ts';
 export { editManifest } from './lines/static-pods.ts';

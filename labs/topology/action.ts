@@ -47,7 +47,6 @@ export function commandOf(action: Action): string | undefined {
   return 'command' in action ? action.command : undefined;
 }
 
-/** The host that an action names, if any. */
 export function machineOf(action: Action): string | undefined {
   return typeof action === 'object' && 'machine' in action ? action.machine : undefined;
 }

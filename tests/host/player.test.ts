@@ -90,6 +90,9 @@ test.each([
   [{ kind: 'cut', from: 'cp-1', to: 'cp-9' }, "there's no host 'cp-9'. The hosts are cp-1"],
   [{ path: 'a.yaml', text: '' }, 'must be absolute'],
   [{ host: 'cp-1', line: 'ls' }, "isn't an action"],
+  [{ host: 'cp-1', command: 'ls' }, "can't have `host`. It takes command, machine"],
+  [{ path: '/a', content: '' }, "can't have `content`"],
+  [{ kind: 'kill', machine: 'cp-1', unit: 'etcd', signal: 'KILL' }, 'one of: SIGKILL'],
   [null, "isn't an action"],
 ])('%j is refused with its reason', (action, reason) => {
   expect(checkActions(['ls', action as Action], ['cp-1'])).toContain(reason);

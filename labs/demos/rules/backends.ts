@@ -8,12 +8,12 @@ const HOST = 'cp-1';
 const powerOff: Button = {
   id: 'off',
   label: `Switch off ${HOST}`,
-  press: () => [{ kind: 'power-off', machine: HOST }],
+  press: [{ kind: 'power-off', machine: HOST }],
 };
 const powerOn: Button = {
   id: 'on',
   label: `Switch on ${HOST}`,
-  press: () => [{ kind: 'power-on', machine: HOST }],
+  press: [{ kind: 'power-on', machine: HOST }],
 };
 const change = changeButton('backends');
 

@@ -15,7 +15,7 @@ const MANY = 50;
 const scaleTo = (id: string, label: string, replicas: number): Button => ({
   id,
   label,
-  press: () => [`kubectl scale deployment shop --replicas=${replicas}`],
+  press: [`kubectl scale deployment shop --replicas=${replicas}`],
 });
 const more = scaleTo('more', 'Ask for a third pod', 3);
 const fewer = scaleTo('fewer', 'Go back to two pods', 2);

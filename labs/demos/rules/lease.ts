@@ -11,7 +11,7 @@ const LEADER = { name: 'kube-controller-manager', role: 'leader' } as const;
 const scale: Button = {
   id: 'scale',
   label: `Scale to 0 pods, and back to ${WANTED}`,
-  press: () => [
+  press: [
     'kubectl scale deployment shop --replicas=0',
     { pauseSeconds: 2 },
     `kubectl scale deployment shop --replicas=${WANTED}`,

@@ -12,12 +12,12 @@ const MANY = 3;
 const powerOff: Button = {
   id: 'off',
   label: `Switch off ${FAILING}`,
-  press: () => [{ kind: 'power-off', machine: FAILING }],
+  press: [{ kind: 'power-off', machine: FAILING }],
 };
 const powerOn: Button = {
   id: 'on',
   label: `Switch on ${FAILING}`,
-  press: () => [{ kind: 'power-on', machine: FAILING }],
+  press: [{ kind: 'power-on', machine: FAILING }],
 };
 const change = changeButton('lost');
 

@@ -10,7 +10,7 @@ const deletePods: Button = {
   id: 'delete',
   label: 'Delete the pods',
   deed: 'deleted the pods',
-  press: () => ['kubectl delete pods -l app=shop --wait=false'],
+  press: ['kubectl delete pods -l app=shop --wait=false'],
 };
 const change = changeButton('replicas');
 

@@ -11,7 +11,7 @@ const MANY = 10;
 const crash: Button = {
   id: 'crash',
   label: 'Run a container that crashes',
-  press: () => [
+  press: [
     'kubectl delete pod shop --ignore-not-found --now',
     `kubectl run shop --image=busybox:1.36 -- sh -c 'exit 1'`,
   ],

@@ -4,6 +4,7 @@
  * record-figure.ts plays a run's experiment for the build, and demo-server.ts plays one for a page.
  */
 import { SECOND, type HostTask } from '../../cluster/kernel/index.ts';
+import { listActions } from '../../demos/demo.ts';
 import type { Control, ControlAction, Demo, DemoState, Phase } from '../../demos/demo.ts';
 import { choosePhase, formatPhase, TARGETS } from '../../demos/phases.ts';
 import { hasSteps } from '../../demos/view.ts';
@@ -26,6 +27,7 @@ import type { HealthLevel, LevelChange, Mark } from '../protocol/history.ts';
 import type { CommandTrace, Scene } from '../protocol/protocol.ts';
 import { Controls } from '../server/controls.ts';
 import { Session } from '../session.ts';
+import { assertActions, assertPhases, assertSucceeded } from './check-demo.ts';
 import { findEntry, Monitor, type MonitorReport } from './monitors.ts';
 import { TrialMeter } from './trial-meter.ts';
 
@@ -124,7 +126,12 @@ export class DemoRun {
     const startReading = follow?.(session.cluster);
     await runStage(session.complete(await parts.toolbox(name), Controls));
     const run = new DemoRun(demo, session, startReading?.());
-    for (const action of demo.setup) await runStage(run.#perform([action], false));
+    assertPhases(demo);
+    assertActions(demo, session, demo.setup);
+    for (const action of demo.setup) {
+      await runStage(run.#perform([action], false));
+      assertSucceeded(demo, session, action);
+    }
 
     run.#startTraffic();
     const warmUpS = run.hasClock ? WARM_UP_S : 1;
@@ -231,7 +238,8 @@ export class DemoRun {
     this.#mark(markUse(control, wasOff, this.session.nowUs));
     const actions = 'press' in control ? control.press : wasOff ? control.on : control.off;
     const earlier = this.session.commands.at(-1);
-    const planned = actions(state);
+    const planned = listActions(actions, state);
+    assertActions(this.demo, this.session, planned);
     this.meter?.start(planned.filter((action) => typeof action === 'object' && 'writer' in action));
     yield* this.#perform(planned, this.demo.draws.type === 'trace');
     const latest = this.session.commands.at(-1);
@@ -364,7 +372,7 @@ function findControl({ controls, id: demo, rule }: Demo, id: string, source?: st
     return {
       id,
       label: 'Edit the rule',
-      press: () => [{ path: pathOfRule(rule.name), text: source }],
+      press: [{ path: pathOfRule(rule.name), text: source }],
     };
   const control = controls.find((known) => known.id === id);
   if (control === undefined) throw new Error(`The demo '${demo}' has no '${id}'.`);

@@ -1,6 +1,7 @@
 /* What a figure with a clock shows at this moment. */
 import { parseTimestamp } from '../../cluster/api/index.ts';
 import { EPOCH_SECONDS, SECOND } from '../../cluster/kernel/index.ts';
+import { listActions } from '../../demos/demo.ts';
 import type { ControlAction, Demo, DemoState } from '../../demos/demo.ts';
 import type { Figure } from '../../demos/figure.ts';
 import { isTrueOf } from '../../demos/phases.ts';
@@ -120,7 +121,9 @@ function takePanel(run: DemoRun, state: DemoState): PanelFrame {
 /** A process takes a moment to exit, and its clients fail before it has. */
 function markStopping(demo: Demo, state: DemoState, component: ComponentState): ComponentState {
   const isStopped = demo.controls
-    .flatMap((one) => ('off' in one && state.off.includes(one.id) ? one.off(state) : []))
+    .flatMap((one) =>
+      'off' in one && state.off.includes(one.id) ? listActions(one.off, state) : [],
+    )
     .some((action) => isStopOf(action, component));
   return isStopped && component.status === 'running'
     ? { ...component, problem: 'stopping' }

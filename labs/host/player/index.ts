@@ -2,8 +2,8 @@
  * Plays actions (labs/topology/action.ts) in a lab's terminals, one at each prompt, as a reader
  * would. *Solve*, demos, a link's script and `quorate test` all go through it.
  *
- * What it does are ordinary inputs, so they're recorded and replayed. It acts only when a command
- * ends or at fixed virtual times, so a run doesn't depend on the speed of its host.
+ * Its keys and faults are ordinary inputs, which are recorded and replayed. It acts only when a
+ * command ends or at fixed virtual times, so a run doesn't depend on the speed of its host.
  *
  * What happens before the reader arrives, or during an incident's check, is in hidden.ts.
  */

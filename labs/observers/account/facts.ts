@@ -52,7 +52,8 @@ export function between<Kind extends SubjectKind>(
   subject: Kind,
   where: Where<Kind>,
 ): Fact {
-  return { kind: 'count', subject, where, min, max };
+  // An incident's cause is copied as JSON, which has no Infinity.
+  return { kind: 'count', subject, where, min, max: Math.min(max, Number.MAX_SAFE_INTEGER) };
 }
 
 export function exactly<Kind extends SubjectKind>(

@@ -1,6 +1,9 @@
-// One notation: the same actions and expectations in a team's step and in an incident.
+// One notation: the same actions and expectations in a team's step, a demo and an incident.
 import { describe, expect, test } from 'vitest';
 import { runPreloaded, SECOND } from '../../../labs/cluster/kernel/index.ts';
+import type { Demo } from '../../../labs/demos/demo.ts';
+import { DemoRun } from '../../../labs/host/demo/index.ts';
+import { parts } from '../../../labs/host/parts.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
 import { playTask } from '../../../labs/host/player/play-task.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
@@ -10,6 +13,7 @@ import { findFault } from '../../../labs/lessons/kit/definition/check-lesson.ts'
 import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
 import * as course from '../../../labs/lessons/kit/teams/for-teams.ts';
 import { toLesson } from '../../../labs/lessons/kit/teams/team.ts';
+import type { Fact } from '../../../labs/observers/account/facts.ts';
 import { incident as template } from '../../../scripts/generate/new/incident.ts';
 import { Attempt, codeFor } from '../../incidents/attempt.ts';
 
@@ -33,6 +37,10 @@ function taskOf(
   ...solution: course.Action[]
 ): course.Task {
   return { id, text: `Do ${id}.`, hint: 'Think.', check, solution };
+}
+
+function asserting(...asserts: Fact[]): course.Task {
+  return taskOf('a', { asserts, otherwise: 'No.' });
 }
 
 function labOf(...tasks: course.Task[]): Lesson {
@@ -93,13 +101,58 @@ describe('in a step', () => {
     ],
     [taskOf('a', { assert: [], otherwise: 'No.' } as never), 'give either `run` or `asserts`'],
     [taskOf('a', { asserts: [], otherwise: 'No.' }), '`asserts` must be a list of facts'],
-    [taskOf('a', isMarked, 5 as never), "In the solution of the step 'repair', 5 isn't an action"],
+    [
+      taskOf('a', isMarked, { machine: 'cp-7', command: 'ls' }),
+      "In the solution of the step 'repair', there's no host",
+    ],
+    [taskOf('a', { ...isMarked, machine: 'cp-1' } as never), 'a host goes with its command'],
+    [taskOf('a', course.some('node', {}) as never), 'a fact has to be in a list'],
+    [asserting(course.none('nodes' as never, {} as never)), "there's no subject 'nodes'"],
+    [asserting(course.none('node', { ready: false } as never)), "'node' has no `ready`"],
+    [asserting(course.none('pod', { node: ['cp-1', 'wroker-1'] })), "there's no host 'wroker-1'"],
+    [asserting(course.requests('api', 'fail' as never)), 'at least one of: works'],
   ])('a mistake is named: %#', (task, message) => {
     expect(findFault(labOf(task))).toContain(message);
   });
 
-  test('a bare function as a check is refused', () => {
-    expect(() => labOf(taskOf('a', (() => undefined) as never))).toThrow('Wrap it in goal(…)');
+  test.each([
+    [taskOf('a', (() => undefined) as never), 'Wrap it in goal(…)'],
+    [taskOf('a', isMarked, 5 as never), "In the task 'a' of 'repair', 5 isn't an action"],
+    [{ ...taskOf('a', isMarked), waitSecs: 5 }, "`waitSecs` isn't a known field"],
+    [{ ...taskOf('a', isMarked), hint: '' }, '`hint` is missing'],
+  ])('a malformed task is refused: %#', (task, message) => {
+    expect(() => labOf(task)).toThrow(message);
+  });
+});
+
+describe('in a demo', () => {
+  const demo: Demo = {
+    id: 'cordon',
+    goal: 'Cordon a node',
+    cluster: 'stacked-1-2',
+    setup: [MARK],
+    controls: [{ id: 'cordon', label: 'Cordon worker-1', press: [...CORDON, 'sleep 2'] }],
+    experiment: [],
+    draws: { type: 'nodes', components: ['kubelet'], traffic: [] },
+    phases: [
+      { asserts: [course.some('node', { isCordoned: true })], text: 'A node is cordoned.' },
+      { asserts: [], text: 'All is well.' },
+    ],
+  };
+
+  test('a button plays the same actions, and the facts choose the sentence', async () => {
+    const run = await DemoRun.open(demo, parts);
+    expect(run.status.text).toBe('All is well.');
+    runPreloaded(run.use('cordon'));
+    expect(run.status.text).toBe('A node is cordoned.');
+  });
+
+  test.each([
+    [{ setup: [{ kind: 'poweroff', machine: 'cp-1' }] }, "there's no fault 'poweroff'"],
+    [{ setup: ['kubectl aply'] }, '`kubectl aply` exited with code 1'],
+    [{ phases: [{ asserts: [course.some('node', { ready: true } as never)] }] }, 'no `ready`'],
+  ])('a mistake is named: %#', async (change, message) => {
+    await expect(DemoRun.open({ ...demo, ...(change as object) }, parts)).rejects.toThrow(message);
   });
 });
 
@@ -109,6 +162,8 @@ describe('in an incident', () => {
     inject: CORDON.map((run) => ({ run, note: 'Someone cordons a node.' })),
     fix: ['kubectl uncordon worker-1', MARK],
     wrongFixes: [],
+    hosts: ['worker-1'],
+    expectations: [{ asserts: [course.some('node', { name: '{host}' })], otherwise: 'It’s gone.' }],
   };
   const expectations = [isUncordoned, isMarked];
   const incident = { ...template, id: 'team/cordon', expectations, causes: [cause] };

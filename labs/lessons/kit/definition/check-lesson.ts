@@ -1,4 +1,5 @@
 import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../../../topology/generations.ts';
+import { checkFacts } from '../../../observers/account/check-facts.ts';
 import { checkActions } from '../../../topology/check-action.ts';
 import { checkExpectation, type Expectation } from './expectation.ts';
 import { checkFocus } from './focus.ts';
@@ -49,6 +50,10 @@ function checkNotation({ declared = [], topology, words }: Lesson, hosts: string
       hosts,
     );
     if (mistake !== undefined) return `In the solution of the step '${id}', ${mistake}.`;
+  }
+  for (const { asserts = [], clearestWith = [], id } of declared) {
+    const mistake = checkFacts([...asserts, ...clearestWith], hosts);
+    if (mistake !== undefined) return `In the facts of the step '${id}', ${mistake}.`;
   }
   for (const { check, id } of declared.flatMap(({ tasks }) => tasks)) {
     const expectations = [check].flat().filter((one) => !('judge' in one || 'judgeRun' in one));

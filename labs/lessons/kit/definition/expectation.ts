@@ -7,6 +7,7 @@
  *
  * A task can also check what the reader did or saw, with one of the kinds in ../tasks/kinds/.
  */
+import { checkFacts } from '../../../observers/account/check-facts.ts';
 import type { Fact } from '../../../observers/account/facts.ts';
 import type { HostCommand } from '../../../topology/action.ts';
 import { checkActions } from '../../../topology/check-action.ts';
@@ -37,20 +38,20 @@ export function checkExpectation(
   expectation: Expectation,
   hosts: readonly string[],
 ): string | undefined {
-  const { asserts, otherwise, run } = { ...expectation } as Record<string, unknown>;
-  if (typeof otherwise !== 'string' || otherwise.trim() === '') return '`otherwise` must be text';
+  const { asserts, otherwise, run, ...others } = { ...expectation } as Record<string, unknown>;
+  if ('kind' in others) return 'a fact has to be in a list: { asserts: [fact], otherwise }';
   if ((asserts === undefined) === (run === undefined)) return 'give either `run` or `asserts`';
+  if ('machine' in others) return 'a host goes with its command: run: { machine, command }';
+  const [stray] = Object.keys(others);
+  if (stray !== undefined) return `\`${stray}\` isn't a known field`;
+  if (typeof otherwise !== 'string' || otherwise.trim() === '') return '`otherwise` must be text';
   if (asserts !== undefined) {
-    const isFacts = Array.isArray(asserts) && asserts.length > 0 && asserts.every(isFact);
-    return isFacts
-      ? undefined
-      : '`asserts` must be a list of facts, such as some(…), and not empty';
+    const facts = asserts as readonly Fact[];
+    return facts.length === 0
+      ? '`asserts` must be a list of facts, and not empty'
+      : checkFacts(facts, hosts);
   }
 
   const isCommand = typeof run === 'string' || (run instanceof Object && 'command' in run);
   return isCommand ? checkActions([run as HostCommand], hosts) : '`run` must be a shell line';
-}
-
-function isFact(value: unknown): boolean {
-  return value instanceof Object && 'kind' in value;
 }

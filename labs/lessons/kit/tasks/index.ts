@@ -3,6 +3,14 @@
  * check side by side, and most checks are one of the kinds in kinds/, each of which names its
  * target. README.md has an example, and the rules for a fair task.
  */
+export {
+  between,
+  exactly,
+  hasQuorum,
+  none,
+  requests,
+  some,
+} from '../../../observers/account/facts.ts';
 export { shown, solutionOf, typed } from '../checklists/steps.ts';
 export { formatNames, miss, otherTarget, shownBy, waiting } from './check.ts';
 export type { Miss, RunCheck, Since, StateCheck, TaskCheck, Verdict } from './check.ts';

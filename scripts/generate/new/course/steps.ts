@@ -7,8 +7,8 @@ import {
   facts,
   look,
   pod,
+  some,
 } from '../../../../labs/lessons/kit/tasks/index.ts';
-import { some } from '../../../../labs/observers/account/facts.ts';
 
 export const lab = declareLab({
   id: '%NAME%',

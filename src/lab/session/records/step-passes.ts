@@ -33,7 +33,7 @@ export class StepPasses {
     return this.#counts.size > 0 ? { passedAt: [...this.#counts] } : {};
   }
 
-  /** The steps that took some input in this run. */
+  /** The steps that the reader passed in this run, rather than brought from an earlier one. */
   get earned(): string[] {
     return [...this.#undated, ...this.#counts].flatMap(([id, count]) => (count > 0 ? id : []));
   }
@@ -53,9 +53,9 @@ export class StepPasses {
   }
 
   /**
-   * Lets rewinds take back the undated steps whose tasks the replay has completed again, since a
-   * rewind's replay will find the same moments. It works back from the last step, and stops at one
-   * that wasn't completed, or only after its successor.
+   * Finds the undated steps that today's checks passed again during the replay. A rewind may take
+   * those back, because its own replay will pass them at the same moments. The search starts at the
+   * last step, and stops at the first that didn't pass again, or passed out of order.
    */
   confirm(steps: readonly StepText[], results: readonly StepResult[]): void {
     let nextUs = Infinity;

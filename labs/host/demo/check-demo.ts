@@ -1,0 +1,36 @@
+/* A demo is recorded without type checks, and a mistake would be recorded along with the rest. */
+import type { ControlAction, Demo } from '../../demos/demo.ts';
+import { checkFacts } from '../../observers/account/check-facts.ts';
+import { commandOf, parseWait, type Action } from '../../topology/action.ts';
+import { checkActions } from '../../topology/check-action.ts';
+import type { Session } from '../session.ts';
+
+/** @throws for a mistake in a phase's facts */
+export function assertPhases(demo: Demo): void {
+  // Demos on different clusters share phases, so any host's name may be right.
+  const mistake = checkFacts(demo.phases.flatMap(({ asserts }) => asserts));
+  if (mistake !== undefined) fail(demo, `in a phase, ${mistake}`);
+}
+
+/** @throws for an action that can't be played in this session */
+export function assertActions(demo: Demo, session: Session, all: readonly ControlAction[]): void {
+  const actions = all.flatMap((action): Action[] => {
+    if (typeof action !== 'object') return [action];
+    if ('pauseSeconds' in action) return [];
+    return ['writer' in action ? action.command : action];
+  });
+  const mistake = checkActions(actions, [...session.cluster.machines.keys()]);
+  if (mistake !== undefined) fail(demo, mistake);
+}
+
+/** Call after each action of the setup. */
+export function assertSucceeded(demo: Demo, session: Session, action: Action): void {
+  const command = commandOf(action);
+  if (command === undefined || parseWait(action) !== undefined) return;
+  const { code } = session.commands.at(-1)!;
+  if (code !== 0) fail(demo, `the setup command \`${command}\` exited with code ${code}`);
+}
+
+function fail({ id }: Demo, mistake: string): never {
+  throw new Error(`The demo '${id}' is invalid: ${mistake}.`);
+}
