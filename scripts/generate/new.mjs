@@ -19,7 +19,11 @@ The last three are created in ${teamFolder}/, which course updates never change.
 To add a chapter to the course itself, run: npm run new -- --course lab NAME`;
 
 /** What an editor needs to know the types of \`#course/lab\`. */
-const forEditors = '{ "extends": "../tsconfig.json", "include": ["."] }\n';
+const forEditors = `{
+  "extends": "../tsconfig.json",
+  "include": [".", "../.astro/types.d.ts", "../labs/**/*.d.ts", "../labs/host/modules"]
+}
+`;
 
 /**
  * The files of a new page, lab or incident, each with its text.

@@ -39,7 +39,7 @@ test('a page without markers, and a team’s own lab, need every step', () => {
   expect(onTeamPage(inOrder, [])).toBe(inOrder);
   expect(onTeamPage(own, MARKED)).toBe(own);
   const declared = { ...inOrder, words: { ...inOrder.words, id: 'team/ours' } };
-  expect(onTeamPage(declared, MARKED).optionalSteps).toEqual([]);
+  expect(onTeamPage(declared, MARKED)).toBe(declared);
   const outline = outlineLab(quorum.words);
   expect(withOnlyMarked(outline, []).guided).toEqual(outline.guided);
   expect(withOnlyMarked({ ...outline, id: 'team/ours' }, MARKED).guided).toEqual(outline.guided);

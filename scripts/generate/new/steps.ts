@@ -1,4 +1,4 @@
-// The lab's steps, written as the course's own are. docs/authoring.md explains the notation.
+// The lab's steps, written as the course's own are. docs/steps.md explains the notation.
 import { component, declareLab, facts, look, some, stopped } from '#course/lab';
 
 export const lab = declareLab({

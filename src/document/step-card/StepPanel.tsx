@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { frame, goForward } from '../../chapter/frame/frame.ts';
+import { SetupButton } from '../../chapter/stepper/StepSetup.tsx';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { outlineLab } from '../../progress/lab-outline.ts';
 import { findNewSteps } from '../../progress/new-steps.ts';
@@ -12,7 +13,7 @@ import { hasActed } from '../../lab/session/has-acted.ts';
 import { labelHintButton } from '../../lab/workspace/hint-label.ts';
 import SolveButton from '../../lab/workspace/SolveButton.tsx';
 import StepTask from './StepTask.tsx';
-import { waitSecondsOf } from '../../../labs/host/protocol/step-wait.ts';
+import { findAssignment } from './current-task.ts';
 import { announce } from '../../ui/announce.ts';
 
 const NO_HINT = 'This step has no written hint, but the lab can solve it.';
@@ -27,12 +28,14 @@ export default function StepPanel({ session, step }: Props) {
   const hintNumber = useSignal(0);
   const result = session.steps.value.find(({ id }) => id === step.id);
   const isPassed = result?.state === 'passed';
+  const asked = findAssignment(session.words, step, result);
+  useEffect(() => void (hintNumber.value = 0), [asked.number]);
   // The last hint offers to solve the step, so a Markdown step with only a solution gets one too.
-  const hints = step.hints.length === 0 && step.solution.length > 0 ? [NO_HINT] : step.hints;
+  const hints = asked.hints.length === 0 && step.solution.length > 0 ? [NO_HINT] : asked.hints;
   const hint = isPassed ? undefined : hints[hintNumber.value - 1];
   const isLastHint = hintNumber.value === hints.length;
   const hintLabel = isLastHint ? 'Hide hint' : labelHintButton(hintNumber.value);
-  const waitSeconds = isPassed ? undefined : waitSecondsOf(step);
+  const waitSeconds = isPassed ? undefined : asked.waitSeconds;
   const isNew = findNewSteps(outlineLab(session.words)).includes(step.id);
   const advance = (): void => {
     if (frame.at < frame.steps.length - 1) goForward();
@@ -57,6 +60,7 @@ export default function StepPanel({ session, step }: Props) {
         {step.title}
       </h3>
       <div class="q-step-actions">
+        {asked.needsSetup && <SetupButton session={session} step={step} />}
         {waitSeconds !== undefined && <SkipButton session={session} seconds={waitSeconds} />}
         {(isPassed || hints.length > 0) && (
           <button
@@ -70,7 +74,7 @@ export default function StepPanel({ session, step }: Props) {
       </div>
       <div class="q-step-body">
         <p class="q-step-text">
-          <StepTask text={step.text} />
+          <StepTask text={asked.text} />
         </p>
         <p class={isPassed ? 'q-step-state is-passed' : 'q-step-state'}>
           <CodeText text={status} />
@@ -102,12 +106,18 @@ function useAdviceAnnouncement(session: LabSession, advice: string): void {
   }, [advice.replace(/\d+/g, ''), isLive]);
 }
 
+/** A check with nothing to add repeats its task, which a team's own lab already shows. */
+function isNews(session: LabSession, step: StepText, result: StepResult): boolean {
+  const { needsSetup, text } = findAssignment(session.words, step, result);
+  if (text !== step.text && text.endsWith(result.why!)) return false;
+  return needsSetup || session.words.markdown !== undefined || hasActed(session);
+}
+
 function formatStatus(session: LabSession, step: StepText, result?: StepResult): string {
   if (result?.state === 'passed') return `Done: ${step.done}`;
   // Show nothing until the lab is ready, because checks also fail while it's starting.
   if (result === undefined || !session.isReady.value) return '';
-  if (result.why !== undefined)
-    return session.words.markdown || hasActed(session) ? result.why : '';
+  if (result.why !== undefined) return isNews(session, step, result) ? result.why : '';
   // The frame also numbers the sections without a check, so name the step.
   const needed = session.words.steps.find(({ id }) => id === result.waitsFor);
   return needed ? `Finish “${needed.title}” first.` : '';

@@ -1,4 +1,6 @@
 // One notation: the same actions and expectations in a team's step, a demo and an incident.
+import { readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { runPreloaded, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import type { Demo } from '../../../labs/demos/demo.ts';
@@ -44,13 +46,17 @@ function asserting(...asserts: Fact[]): course.Task {
 }
 
 function labOf(...tasks: course.Task[]): Lesson {
+  return labWith({ id: 'repair', title: 'Repair', done: 'it works.', tasks });
+}
+
+function labWith(step: course.Step): Lesson {
   const lab = course.declareLab({
     title: 'Cordon',
     summary: 'A node is cordoned.',
     minutes: 1,
     profile: 'kubernetes',
     firstTerminal: 'workstation',
-    steps: [{ id: 'repair', title: 'Repair', done: 'it works.', tasks }],
+    steps: [step],
   });
   const topology = course.withSetup(course.stackedTopology(1, 1), ...CORDON);
   return toLesson('team/cordon', { ...lab, seed: 'cordon', topology, clusterGeneration: 9 });
@@ -74,6 +80,20 @@ describe('in a step', () => {
     const again = await openSession({ lesson, seed: session.seed });
     playRecord(again, session.recording(0));
     expect(again.isDone('repair')).toBe(true);
+  });
+
+  test('the manual’s first example passes, although its task undoes its start', async () => {
+    const source = /```ts\n(.*?)```/s.exec(readFileSync('docs/steps.md', 'utf8'))![1]!;
+    const step = runInNewContext(`(${source})`, { ...course }) as course.Step;
+    const session = await openSession({ lesson: labWith(step) });
+    playStep(session, step.id);
+    expect(session.isDone(step.id)).toBe(true);
+  });
+
+  test('a misspelled view, or host in a start, is named', () => {
+    const step = { id: 'a', title: 'A', done: 'b.', tasks: [taskOf('c', isMarked)] };
+    expect(() => labWith({ ...step, view: 'workload' as never })).toThrow('`view` must be one of');
+    expect(findFault(labWith({ ...step, starts: [course.off('worker1')] }))).toContain("'worker1'");
   });
 
   test('Solve passes it without repeating an action', async () => {

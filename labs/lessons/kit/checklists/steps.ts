@@ -1,4 +1,4 @@
-import { asLine, type Action } from '../../../topology/action.ts';
+import { asLine, commandOf, parseWait, type Action } from '../../../topology/action.ts';
 import type { Fault } from '../../../topology/fault.ts';
 import type { StepText, ChecklistTask } from '../definition/steps.ts';
 
@@ -8,8 +8,6 @@ type Checklist = Omit<StepText, 'text' | 'hints' | 'solution'> & Required<Pick<S
 export function checklistStep(step: Checklist): StepText {
   const { tasks } = step;
   const solution = tasks.flatMap(solutionOf);
-  const commands = tasks.flatMap(linesOf).filter((line) => typeof line === 'string');
-  const listed = commands.map((line) => `\`${line}\``).join(', ');
   return {
     view: 'architecture',
     ...step,
@@ -17,10 +15,19 @@ export function checklistStep(step: Checklist): StepText {
     hints: [
       tasks[0]!.hint,
       tasks.flatMap(({ hint, moreHints = [] }) => [hint, ...moreHints]).join(' '),
-      listed ? `The commands are ${listed}.` : 'This step needs no command.',
+      formatCommands(solution),
     ],
     solution,
   };
+}
+
+function formatCommands(solution: readonly Action[]): string {
+  // A file's text is too long for a hint, and a fault is a button.
+  const shown = solution.filter((action) => commandOf(action) !== undefined);
+  if (shown.every((action) => parseWait(action) !== undefined))
+    return 'This step needs no command.';
+  const listed = shown.map((action) => `\`${asLine(action) as string}\``).join(', ');
+  return `The commands are ${listed}.`;
 }
 
 export function solutionOf({ command, solution }: ChecklistTask): readonly Action[] {

@@ -40,7 +40,16 @@ export function findFault(lesson: Lesson): string {
   return `\`firstTerminal\` is '${words.firstTerminal}'. The hosts are ${machines.join(', ')}.`;
 }
 
-function checkNotation({ declared = [], topology, words }: Lesson, hosts: string[]): string {
+function checkNotation(
+  { declared = [], starts, topology, words }: Lesson,
+  hosts: string[],
+): string {
+  for (const [id, list] of Object.entries(starts)) {
+    const named = list.flatMap((start) => ('machine' in start ? start.machine : []));
+    const unknown = named.find((host) => !hosts.includes(host));
+    if (unknown === undefined) continue;
+    return `The step '${id}' starts with a host '${unknown}'. The hosts are ${hosts.join(', ')}.`;
+  }
   const inSetup = checkActions(topology.past ?? [], hosts);
   if (inSetup !== undefined) return `In the setup, ${inSetup}.`;
   for (const { id, solution } of words.steps) {

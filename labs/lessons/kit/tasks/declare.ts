@@ -119,9 +119,8 @@ export function declareLab({ findLoss, steps, ...text }: LabDeclaration): Declar
 }
 
 /** A task's checks, in the order in which they have to be met. */
-export function checksOf({ check, waitSeconds }: Task): TaskCheck[] {
-  const isWait = waitSeconds !== undefined;
-  return [check].flat().map((one) => (isExpectation(one) ? expecting(one, isWait) : one));
+export function checksOf(task: Task): TaskCheck[] {
+  return [task.check].flat().map((one) => (isExpectation(one) ? expecting(one, task) : one));
 }
 
 function planOf({ id, needs, starts = [], tasks }: Step): Plan {

@@ -55,6 +55,18 @@ const TASK_FIELDS: Record<keyof Task, 1> = {
   presenting: 1,
 };
 
+const VIEWS: readonly Step['view'][] = [
+  'architecture',
+  'workloads',
+  'network',
+  'apiserver',
+  'etcd',
+  'controllers',
+  'scheduler',
+  'kubelet',
+  'rules',
+];
+
 /**
  * `declareLab` for a team's lab, whose id comes from its folder. Node strips types without checking
  * them, so this throws for a mistake that would be ignored, or end in an obscure error.
@@ -76,6 +88,8 @@ function checkStep(step: Step, earlier: readonly string[]): string | undefined {
   const mistake = checkFields(step, STEP_FIELDS, ['id', 'title', 'done']);
   if (mistake !== undefined) return mistake;
   if (!step.tasks?.length) return '`tasks` must be a list, and not empty';
+  if (!VIEWS.includes(step.view ?? 'architecture'))
+    return `\`view\` must be one of: ${VIEWS.join(', ')}`;
   const unknown = step.after?.find((id) => !earlier.includes(id));
   return unknown === undefined
     ? undefined

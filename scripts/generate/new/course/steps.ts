@@ -1,4 +1,4 @@
-// The lab's steps. docs/authoring.md explains the notation.
+// The lab's steps. docs/steps.md explains the notation.
 import { stopped } from '../../../../labs/lessons/kit/starts/starts.ts';
 import {
   advising,
