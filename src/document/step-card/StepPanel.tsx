@@ -36,7 +36,6 @@ export default function StepPanel({ session, step }: Props) {
   const isLastHint = hintNumber.value === hints.length;
   const hintLabel = isLastHint ? 'Hide hint' : labelHintButton(hintNumber.value);
   const waitSeconds = isPassed ? undefined : asked.waitSeconds;
-  const isNew = findNewSteps(outlineLab(session.words)).includes(step.id);
   const advance = (): void => {
     if (frame.at < frame.steps.length - 1) goForward();
     // After the last step comes the first unfinished one, or the completion message.
@@ -50,15 +49,7 @@ export default function StepPanel({ session, step }: Props) {
   useAdviceAnnouncement(session, isPassed ? '' : status);
   return (
     <>
-      <h3>
-        {isNew && (
-          <span class="q-new-step" title="Added after you finished this lab">
-            New{' '}
-          </span>
-        )}
-        <span class="q-task-kind">{step.isUnguided ? 'Your turn' : 'Try it'}: </span>
-        {step.title}
-      </h3>
+      <StepHeading session={session} step={step} />
       <div class="q-step-actions">
         {asked.needsSetup && <SetupButton session={session} step={step} />}
         {waitSeconds !== undefined && <SkipButton session={session} seconds={waitSeconds} />}
@@ -93,6 +84,21 @@ export default function StepPanel({ session, step }: Props) {
         </p>
       </div>
     </>
+  );
+}
+
+function StepHeading({ session, step }: Props) {
+  const isNew = findNewSteps(outlineLab(session.words)).includes(step.id);
+  return (
+    <h3>
+      {isNew && (
+        <span class="q-new-step" title="Added after you finished this lab">
+          New{' '}
+        </span>
+      )}
+      <span class="q-task-kind">{step.isUnguided ? 'Your turn' : 'Try it'}: </span>
+      {step.title}
+    </h3>
   );
 }
 
