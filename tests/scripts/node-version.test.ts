@@ -15,6 +15,12 @@ interface LockedPackage {
   readonly cpu?: readonly string[];
 }
 
+/**
+ * These list only Node's LTS lines. The first three aren't needed to build the site, and the last
+ * decodes text on Node 23.6 too.
+ */
+const ONLY_LTS = ['vitest', 'dependency-cruiser', 'watskeburt', '@exodus/bytes'];
+
 const accepted = [20, 21, 22, 23, 24, 25, 26]
   .flatMap((major) => Array.from({ length: 25 }, (_, minor) => `${major}.${minor}.0`))
   .filter((version) => checkNodeVersion(version) === undefined);
@@ -34,8 +40,8 @@ test('every accepted Node satisfies the engines in the lockfile', () => {
   const refusals = Object.entries<LockedPackage>(packages).flatMap(([path, { cpu, engines }]) => {
     // npm skips these optional binaries on a 64-bit system.
     if (engines?.node === undefined || cpu?.join() === 'ia32') return [];
-    // Vitest lists only the LTS lines, and isn't needed to build the site.
-    const range = path === 'node_modules/vitest' ? `${engines.node} || 23 || 25` : engines.node;
+    const listsOnlyLts = ONLY_LTS.some((name) => path === `node_modules/${name}`);
+    const range = listsOnlyLts ? `${engines.node} || 23 || 25` : engines.node;
     const refused = oldest.find((version) => !semver.satisfies(version, range));
     return refused === undefined ? [] : [`${path} needs ${range}, not ${refused}`];
   });
