@@ -94,6 +94,10 @@ function checkCount(
     if (!Object.hasOwn(fields, field)) {
       return `the subject '${subject}' has no \`${field}\`. It has ${Object.keys(fields).join(', ')}`;
     }
+    const isFlag = /^(?:is|has|lacks)[A-Z]/.test(field);
+    if (isFlag && [wanted].flat().some((value) => typeof value === 'string')) {
+      return `\`${field}\` must be true or false, without quotes`;
+    }
     if (fields[field] !== 'host' || hosts === undefined) continue;
     const unknown = [wanted].flat().find((host) => host !== undefined && !hosts.includes(host));
     if (unknown !== undefined) {

@@ -53,7 +53,6 @@ export const lab = declareLab({
       highlight: ['worker-1/kubelet'],
       // A step starts from a healthy cluster, apart from what's listed here.
       starts: [stopped('worker-1', 'kubelet')],
-      after: ['silent'],
       tasks: [
         {
           id: 'start',
@@ -64,18 +63,18 @@ export const lab = declareLab({
         },
         {
           id: 'ready',
-          text: 'Wait until all nodes are `Ready`.',
+          text: 'Wait until the node is `Ready`.',
           hint: 'Give the kubelet a few seconds to report in.',
           waitSeconds: 20,
           solution: ['sleep 20'],
           // A check can also be a command that has to exit with 0.
           check: {
-            run: 'kubectl wait --for=condition=Ready nodes --all --timeout=0',
-            otherwise: 'A node isn’t `Ready` yet.',
+            run: 'kubectl wait --for=condition=Ready node/worker-1 --timeout=0',
+            otherwise: '`worker-1` isn’t `Ready` yet.',
           },
         },
       ],
-      done: 'all nodes are `Ready`.',
+      done: 'the node is `Ready`.',
     },
   ],
 });

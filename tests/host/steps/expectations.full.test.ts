@@ -18,6 +18,7 @@ import { toLesson } from '../../../labs/lessons/kit/teams/team.ts';
 import type { Fact } from '../../../labs/observers/account/facts.ts';
 import { incident as template } from '../../../scripts/generate/new/incident.ts';
 import { Attempt, codeFor } from '../../incidents/attempt.ts';
+import { tryVariants } from '../../lessons/tasks/try-variants.ts';
 
 const CORDON: readonly course.Action[] = [
   { path: '/srv/cordon.sh', text: 'kubectl cordon worker-1\n' },
@@ -88,6 +89,7 @@ describe('in a step', () => {
     const session = await openSession({ lesson: labWith(step) });
     playStep(session, step.id);
     expect(session.isDone(step.id)).toBe(true);
+    expect((await tryVariants(labWith(step))).problems).toEqual([]);
   });
 
   test('a misspelled view, or host in a start, is named', () => {
@@ -130,6 +132,7 @@ describe('in a step', () => {
     [asserting(course.none('nodes' as never, {} as never)), "there's no subject 'nodes'"],
     [asserting(course.none('node', { ready: false } as never)), "'node' has no `ready`"],
     [asserting(course.none('pod', { node: ['cp-1', 'wroker-1'] })), "there's no host 'wroker-1'"],
+    [asserting(course.some('node', { isReady: 'True' } as never)), 'must be true or false'],
     [asserting(course.requests('api', 'fail' as never)), 'at least one of: works'],
   ])('a mistake is named: %#', (task, message) => {
     expect(findFault(labOf(task))).toContain(message);

@@ -41,10 +41,13 @@ export class TaskReader {
 
   /** A printed solution names a host where a reader would look for the leader, so make it that. */
   moveLeader(): void {
-    const session = this.#session;
-    if (!session.lesson.starts[this.#step]?.some(({ kind }) => kind === 'leads')) return;
-    session.setUp(this.#step);
-    while (session.isSolving) this.wait(1);
+    const starts = this.#session.lesson.starts[this.#step];
+    if (starts?.some(({ kind }) => kind === 'leads')) this.setUp();
+  }
+
+  setUp(): void {
+    this.#session.setUp(this.#step);
+    while (this.#session.isSolving) this.wait(1);
   }
 
   wait(seconds: number): void {

@@ -20,6 +20,9 @@ export async function tryVariants(lesson: Lesson): Promise<Tally> {
   for (const { id, tasks } of lesson.declared!) {
     const reader = new TaskReader(session, id);
     reader.moveLeader();
+    // The course's steps have to lead into each other, but a team's may rely on *Set up*.
+    const isOwn = lesson.words.id.startsWith('team/');
+    if (isOwn && lesson.needsSetup![id]!(reader.view)) reader.setUp();
     for (const [at, task] of tasks.entries()) {
       const report = (problem: string): void =>
         void tally.problems.push(`${id}/${task.id}: ${problem}`);
