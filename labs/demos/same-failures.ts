@@ -27,7 +27,7 @@ const EXPERIMENT: readonly Move[] = [
   move('api-1', 'Stop one API server'),
   move('api-2', 'Stop a second API server'),
   { uses: ['api-1', 'api-2'], label: 'Start both API servers' },
-  { uses: ['fast-checks', 'api-1'], label: 'Stop one, with 10 s checks' },
+  { uses: ['fast-checks', 'api-1'], label: 'Stop a server, with 10 s checks' },
   { uses: ['api-1', 'fast-checks'], label: 'Start it, with 2 s checks' },
   move('load-balancer', 'Switch off the load balancer'),
   move('load-balancer', 'Switch on the load balancer'),
@@ -110,7 +110,7 @@ export const sameFailures: Figure = {
         [stopped(1, 'etcd'), serving(2)],
         [stopped(1, 'etcd'), serving(3)],
       ],
-      text: '**Stacked etcd has lost an API server too.** With external etcd, all three carry on with the other members.',
+      text: '**The stacked cluster has lost an API server too.** With external etcd, all three carry on with the other members.',
       isGoal: true,
     },
     {
@@ -125,7 +125,7 @@ export const sameFailures: Figure = {
         [apiFails, nodesOff(2), hasQuorum(false)],
         [apiIsUnsettled, nodesOff(2)],
       ],
-      text: '**Stacked etcd has lost its quorum.** External etcd hasn’t, but its load balancer still tries cp-2.',
+      text: '**The stacked cluster has lost its quorum.** The external one hasn’t, but its load balancer still tries cp-2.',
       speed: 2,
     },
     {

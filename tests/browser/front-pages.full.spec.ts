@@ -206,7 +206,7 @@ test('the comparison shows how long each topology’s requests failed', async ({
 
   await actionOf(figure).click();
   await finishMove(figure);
-  await expect(textOf(figure)).toContainText('Stacked etcd has lost an API server too');
+  await expect(textOf(figure)).toContainText('The stacked cluster has lost an API server too');
   await expect(outages).toHaveText([/^for 1\d s$/, 'none']);
   await expect(figure.getByRole('img').last()).toHaveAccessibleName(/stopped.*kubectl works/);
 
