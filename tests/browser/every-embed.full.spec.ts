@@ -66,6 +66,12 @@ test('every Embed button in the site is among the demos here', () => {
   expect(demos).toHaveLength(buttons.length);
 });
 
+test('every page with a demo has the script that plays it', () => {
+  const withDemo = pages.filter(({ address }) => demos.some((demo) => demo.address === address));
+  const silent = withDemo.filter(({ html }) => !html.includes('/Figure.astro_astro_type_script'));
+  expect(silent.map(({ address }) => address)).toEqual([]);
+});
+
 for (const { address, embed } of choose(demos, 30)) {
   test(`${address}?embed=${embed} shows its figure, and nothing else`, async ({ page }) => {
     await page.setViewportSize({ width: 700, height: 900 });
