@@ -3,10 +3,7 @@ import { perform, resultOf } from '../../../tests/lessons/essentials-tasks.ts';
 import { openSession } from '../../host/open-session.ts';
 import { lesson } from './lesson.ts';
 
-test.each([
-  [8, 'current'],
-  [7, 'passed'],
-])('in generation %i, the step is %s until the API is back', async (generation, state) => {
+test.each([7, 8])('in generation %i, the step waits until the API is back', async (generation) => {
   const topology = { ...lesson.topology, generation };
   const session = await openSession({ lesson: { ...lesson, topology } });
   perform(session, [
@@ -16,7 +13,7 @@ test.each([
     { kind: 'power-on', machine: 'cp-1' },
     'sleep 1',
   ]);
-  expect(resultOf(session, 'single-node').state).toBe(state);
+  expect(resultOf(session, 'single-node').state).toBe('current');
   perform(session, ['sleep 29']);
   expect(resultOf(session, 'single-node').state).toBe('passed');
 });

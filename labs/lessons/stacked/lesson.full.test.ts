@@ -44,7 +44,7 @@ test('each step says what is missing after an early look or a skipped task', asy
     '`kube-apiserver` on `cp-1` is stopped',
   );
   const restart = `ssh cp-1 mv /root/kube-apiserver.yaml ${MANIFESTS}/`;
-  expect(run('machine', restart, 'sleep 30')).toContain('power it off');
+  expect(run('machine', restart, 'sleep 30')).toContain('Power off `cp-3`');
   expect(run('machine', ...loseNode)).toContain('only read');
   expect(run('machine', 'kubectl label node worker-1 a=b')).toBe('passed');
 });

@@ -14,16 +14,16 @@ async function openFirstSteps(generation: number): Promise<[TaskReader, TaskRead
   return [new TaskReader(session, 'stranger'), new TaskReader(session, 'wrong-proof')];
 }
 
-test.each([
-  ['restarts', 6, 0],
-  ['keeps the ticks of', 7, 1],
-])('finishing a skipped step %s the next one on generation %d', async (_, generation, ticks) => {
-  const [skipped, next] = await openFirstSteps(generation);
-  next.type(BAD_TOKEN);
-  expect([skipped.done, next.done]).toEqual([0, 1]);
-  skipped.perform([LIST, ANONYMOUS]);
-  expect([skipped.done, next.done]).toEqual([2, ticks]);
-});
+test.each([6, 7])(
+  'a skipped step leaves the next its ticks on generation %d',
+  async (generation) => {
+    const [skipped, next] = await openFirstSteps(generation);
+    next.type(BAD_TOKEN);
+    expect([skipped.done, next.done]).toEqual([0, 1]);
+    skipped.perform([LIST, ANONYMOUS]);
+    expect([skipped.done, next.done]).toEqual([2, 1]);
+  },
+);
 
 test.each([6, 7])('a reader in order gets no free tick on generation %d', async (generation) => {
   const [current, next] = await openFirstSteps(generation);
