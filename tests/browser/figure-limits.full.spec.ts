@@ -11,6 +11,8 @@ const withFigures = readPages()
   .map(({ address }) => address);
 /** These have the tallest figure of each kind. */
 const TALLEST = ['/start/', '/rules/', '/answers/dead-node/', '/answers/request-to-pod/'];
+/** A chapter shows one page at a time. */
+const CHAPTER_PAGES: Readonly<Record<string, string>> = { '/external/': '#side-by-side' };
 
 /** Runs in the page. Scrolls to a figure as a link would, and names its hidden parts. */
 function listCoveredParts(root: HTMLElement): string[] {
@@ -27,7 +29,7 @@ function listCoveredParts(root: HTMLElement): string[] {
 
 for (const address of sampled(withFigures, { ci: TALLEST })) {
   test(`each figure on ${address} fits a short phone with its button`, async ({ page }) => {
-    await page.goto(address);
+    await page.goto(address + (CHAPTER_PAGES[address] ?? ''));
     await page.evaluate(() => document.fonts.ready);
     const flaws: string[] = [];
     for (const figure of await page.locator('[data-demo]').all()) {
