@@ -38,7 +38,8 @@ function findChanges(base: unknown, wanted: unknown): unknown {
   }
   if (Array.isArray(base) !== Array.isArray(wanted)) return wanted;
 
-  const [before, after] = [new Map(entriesOf(base)), new Map(entriesOf(wanted))];
+  const before = new Map(entriesOf(base));
+  const after = new Map(entriesOf(wanted));
   const changes = [...new Set([...before.keys(), ...after.keys()])].flatMap((key) => {
     const change = findChanges(before.get(key), after.get(key));
     const isInserted = Array.isArray(base) && !before.has(key);
