@@ -89,6 +89,8 @@ test.each(
     'front-page, move 2, end',
     'controllers-off, move 3, end',
     'rule-quorum, move 3, end',
+    // During a pause between two of a control's commands.
+    'rule-lease, move 3, frame 1',
   ]),
 )('the link to the playground continues from $name', async (point) => {
   const { clip, runs, still } = await playTo(point);
