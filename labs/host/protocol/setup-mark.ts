@@ -11,6 +11,9 @@ export interface SetupMark {
 
 const MARK = /# (Setting up|Ready for) the step '([\w-]+)'\r/;
 
+/** As a terminal echoes it, or in a code span. One that's still being edited is left alone. */
+const SHOWN_MARK = /# (Setting up|Ready for) the step '([\w-]+)'(?=\r\n|`)/g;
+
 export function formatSetupMark({ isEnd, step }: SetupMark): string {
   return `# ${isEnd ? 'Ready for' : 'Setting up'} the step '${step}'`;
 }
@@ -18,6 +21,17 @@ export function formatSetupMark({ isEnd, step }: SetupMark): string {
 export function parseSetupMark(keys: string): SetupMark | undefined {
   const [, verb, step] = MARK.exec(keys) ?? [];
   return step === undefined ? undefined : { step, isEnd: verb === 'Ready for' };
+}
+
+/** Gives the marks in a text their steps' titles. Only the reader sees those: records keep the id. */
+export function nameSetupMarks(
+  text: string,
+  steps: readonly { readonly id: string; readonly title: string }[],
+): string {
+  return text.replaceAll(SHOWN_MARK, (mark, verb: string, step: string) => {
+    const title = steps.find(({ id }) => id === step)?.title.replaceAll('`', '');
+    return title === undefined ? mark : `# ${verb} the step “${title}”`;
+  });
 }
 
 /** The indexes of the inputs that follow a setup's first mark, up to its last. */

@@ -6,7 +6,7 @@
 import { withoutArticle } from '../../curriculum/article-path.ts';
 import { carryInput } from '../../lab/first-frame/carry-input.ts';
 import { choosePageLab } from '../../lab/session/opening/choose-opening.ts';
-import { namesRun } from '../../lab/session/opening/choose-run.ts';
+import { namesRun, parseFragment } from '../../lab/session/opening/choose-run.ts';
 import { decided } from '../../lab/session/opening/page-opening.ts';
 import { questionOf } from '../../questions/options.ts';
 import { embedding } from '../../ui/embedding.ts';
@@ -69,6 +69,7 @@ export function startStepper(): void {
   onSheetClose.add(() => {
     hasSeenSheet = true;
     keepPageTurnedInSheet();
+    recordSharedPage();
     if (isExplanationUnseen) requestAnimationFrame(scrollToExplanation);
   });
   // The reader may have followed a link before this script had loaded.
@@ -113,6 +114,12 @@ function leaveFor(page: HTMLElement): boolean {
 
 function recordShownPage(): void {
   if (!location.hash) history.replaceState(history.state, '', urlOf(shownPage()));
+}
+
+/** A shared lab takes up the URL's fragment, so a reload finds its page in the history entry. */
+function recordSharedPage(): void {
+  if (parseFragment(location.hash).link === undefined) return;
+  history.replaceState({ ...history.state, sharedPage: outlines[frame.at]!.anchors[0] }, '');
 }
 
 /**
@@ -263,6 +270,7 @@ function show(move?: TextScroll): void {
   if (page === pages.at(-1)) import('./chapter-end.ts').catch(() => undefined);
   scrollTo({ top: 0, behavior: 'instant' });
   if (move === undefined) return;
+  recordSharedPage();
   // A step link or a shared lab has to stay in the URL, for a reload to return to that run.
   if (!namesRun(location.hash) && findAddressedPage() !== page) {
     // The sheet keeps to one entry, so that one step back closes it.

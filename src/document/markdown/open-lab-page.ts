@@ -4,6 +4,7 @@ import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts'
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
 import { findPart } from '../../chapter/frame/draw-frame.ts';
 import { linkTo } from '../../link-to.ts';
+import { readProgress } from '../../progress/passed-steps.ts';
 import { saveSteps } from '../../progress/save-steps.ts';
 import { endTrial } from './trials.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
@@ -72,7 +73,11 @@ function creditOnFinish(session: LabSession, { words }: LabDocument, progressId:
   const all = words.steps.map(({ id }) => id);
   session.steps.subscribe((steps) => {
     const isFinished = steps.length > 0 && steps.every(({ state }) => state === 'passed');
-    if (isFinished) saveSteps({ ...words, progressId }, all);
+    // A shared lab may have been finished by someone else.
+    const isOwnWork =
+      !session.recordStore?.isFromLink ||
+      steps.every(({ id }) => readProgress(progressId).includes(id));
+    if (isFinished && isOwnWork) saveSteps({ ...words, progressId }, all);
   });
 }
 

@@ -6,7 +6,7 @@ import { decided } from '../session/opening/page-opening.ts';
 import { openArticle } from './open-article.ts';
 
 const outline = readOutline(document.documentElement);
-const opening = chooseOpening(outline, location, document.referrer);
+const opening = chooseOpening(outline, location, document.referrer, history.state?.sharedPage);
 const { lab: lesson, page, profile } = opening;
 decided.quorateOpening = { outline, opening };
 Object.assign(document.currentScript!.parentElement!.dataset, { lesson, profile });

@@ -135,9 +135,11 @@ export class LabSession extends LabState {
 
   /** Previews a shared lab, or opens it directly if the reader has already accepted it. */
   async invite(link: string): Promise<void> {
-    if (this.recordStore?.isKnown !== false) return this.open();
+    const isAccepted = this.recordStore?.isKnown !== false;
+    if (isAccepted) this.open();
     const found = await readLink(this.words.id, link);
-    this.invitation.value = typeof found === 'string' ? { problem: found } : found;
+    if (!isAccepted) this.invitation.value = typeof found === 'string' ? { problem: found } : found;
+    else if (this.#ticks && typeof found !== 'string') this.#ticks.linkedInputs = found.head.count;
   }
 
   /** Opens a shared lab after the reader has confirmed. */

@@ -1,4 +1,5 @@
 import type { LabReply, LabRequest } from '../../../labs/host/protocol/protocol.ts';
+import { nameSetupMarks } from '../../../labs/host/protocol/setup-mark.ts';
 import type { Failure } from './lab-failure.ts';
 import type { LabState } from './lab-state.ts';
 import type { QueueTarget } from './queue/action-queue.ts';
@@ -96,8 +97,9 @@ export class LabTerminals implements QueueTarget {
   }
 
   handleOutput(reply: Extract<LabReply, { type: 'output' }>): void {
-    this.feed(reply.terminal).push(reply.text);
-    for (const listener of this.#state.onOutput) listener(reply.terminal, reply.text);
+    const text = nameSetupMarks(reply.text, this.#state.words.steps);
+    this.feed(reply.terminal).push(text);
+    for (const listener of this.#state.onOutput) listener(reply.terminal, text);
   }
 
   #type(terminal: string, text: string, id?: number): void {

@@ -1,10 +1,12 @@
 import { DEMO_BUILD } from '../../../labs/host/protocol/demo.ts';
+import { nameSetupMarks } from '../../../labs/host/protocol/setup-mark.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import { previewActions } from '../session/records/record-actions.ts';
 import { urlWithoutHash } from '../session/page/step-url.ts';
 import CodeText from '../../ui/CodeText.tsx';
 import SavedFiles from '../files/SavedFiles.tsx';
 import { continueDemo } from './continue-demo.ts';
+import { openSharedLab } from './open-shared-lab.ts';
 
 /** Previews the actions in a shared lab and asks whether to replay them. */
 export default function InvitationCard({ session }: { session: LabSession }) {
@@ -21,12 +23,16 @@ export default function InvitationCard({ session }: { session: LabSession }) {
   }
   const isDemo = invitation.head.build === DEMO_BUILD;
   const accept = (): void =>
-    isDemo ? continueDemo(session, invitation) : session.accept(invitation);
-  const actions = previewActions(invitation.inputs);
+    isDemo ? continueDemo(session, invitation) : openSharedLab(session, invitation);
+  const { steps } = session.words;
+  const actions = previewActions(invitation.inputs).map((name) => nameSetupMarks(name, steps));
   return (
     <section class="q-invitation" aria-label="Shared cluster">
       <h3>{isDemo ? 'Continue from the demo' : 'Someone shared this cluster with you'}</h3>
-      <p>This replays these actions in a new lab. Your own lab won’t change.</p>
+      <p>
+        This replays these actions in a new lab. Your own lab won’t change.
+        {steps.length > 0 && ' Only the steps that you finish yourself count toward your progress.'}
+      </p>
       <ol tabIndex={0} aria-label="Actions to replay">
         {actions.map((action, at) => (
           <li key={at}>

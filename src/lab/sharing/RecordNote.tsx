@@ -23,7 +23,7 @@ export default function RecordNote({ session }: { session: LabSession }) {
   if (isWarning && isRestoring) return null;
   const makeOwn = (): void => {
     void load('Part of the lab', import('./make-own-lab.ts')).then((loaded) =>
-      loaded?.makeOwnLab(session.recordStore!),
+      loaded?.makeOwnLab(session.recordStore!, session.words),
     );
   };
   return (

@@ -5,6 +5,8 @@ import { storedKeys, textKeysOf } from '../session/records/file-texts.ts';
 import { CONFIRMATION } from './own-lab-offer.ts';
 import type { RecordStore } from '../session/records/record-store.ts';
 import { urlWithoutHash } from '../session/page/step-url.ts';
+import type { LessonText } from '../../../labs/lessons/kit/definition/steps.ts';
+import { saveSteps } from '../../progress/save-steps.ts';
 import { writeTabText } from '../../storage/tab-storage.ts';
 
 const DONE = 'This is now your lab.';
@@ -49,12 +51,17 @@ export function saveAsOwnLab(linked: RecordStore): Outcome {
   return { isSaved: false, text: REFUSED };
 }
 
-export function makeOwnLab(linked: RecordStore): void {
+export function makeOwnLab(linked: RecordStore, words: LessonText): void {
   const { isSaved, text } = saveAsOwnLab(linked);
   if (!isSaved) {
     linked.note.value = text;
     return;
   }
+  // The next page chooses its step from the progress, and on a phone may never open the lab.
+  saveSteps(
+    words,
+    linked.record!.head.passed.filter((id) => words.steps.some((step) => step.id === id)),
+  );
   // The lab is saved even if the confirmation can't be.
   writeTabText(CONFIRMATION, text);
   location.assign(urlWithoutHash());

@@ -8,6 +8,7 @@
  * An Undo usually finds its replay already done, by the lab in undo-standby.ts.
  */
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
+import { nameSetupMarks } from '../../../labs/host/protocol/setup-mark.ts';
 import type { CrashCause, LabHost, OpenRequest } from '../../../labs/host/protocol/protocol.ts';
 import { formatSeconds } from '../../ui/format-clock.ts';
 import { findSecretFault } from '../session/culprit.ts';
@@ -52,9 +53,11 @@ export class Rewinder {
   readonly actions = computed(() => {
     const inputs = this.#recordStore.inputs.value;
     const secret = findSecretFault(this.#session, inputs);
-    return actionsOf(inputs).map((one) =>
-      one.before === secret ? { ...one, name: 'Break something' } : one,
-    );
+    const { steps } = this.#session.words;
+    return actionsOf(inputs).map((one) => {
+      const name = one.before === secret ? 'Break something' : nameSetupMarks(one.name, steps);
+      return { ...one, name };
+    });
   });
   /** What Undo would take back. */
   readonly undoable = computed(() =>

@@ -7,10 +7,10 @@
 import type { ProfileName } from '../../../../labs/host/protocol/protocol.ts';
 import { parseClusterName, profileOf } from '../../../../labs/lessons/playground/cluster-name.ts';
 import { hasPassed } from '../../../progress/passed-steps.ts';
-import { readTicks } from '../../../progress/ticks.ts';
+import { readRunTicks, readTicks } from '../../../progress/ticks.ts';
 import { readAnswers } from '../../../questions/answers.ts';
 import { readStoredJson } from '../../../storage/stored.ts';
-import { chooseRun, isSaved, namesRun, parseFragment, type Run } from './choose-run.ts';
+import { chooseRun, isSaved, nameRun, namesRun, parseFragment, type Run } from './choose-run.ts';
 import type { Outline, OutlinePage } from './outline.ts';
 
 /** Earlier releases stored this for a reader who chose to see chapters as one page. */
@@ -37,7 +37,13 @@ export interface Opening extends Run, Reading {
   readonly problem?: string | undefined;
 }
 
-export function chooseOpening(outline: Outline, address: Address, referrer = ''): Opening {
+/** @param leftAt for a shared lab, whose URL names no page: the one that was shown before a reload */
+export function chooseOpening(
+  outline: Outline,
+  address: Address,
+  referrer = '',
+  leftAt?: string,
+): Opening {
   const { hash, pathname, search } = address;
   const query = new URLSearchParams(search);
   if (outline.problems) return choosePlayground(outline, query, hash);
@@ -49,9 +55,13 @@ export function chooseOpening(outline: Outline, address: Address, referrer = '')
   const asked = findKey(outline.profiles, query.get('lab'));
   const named = asked ?? outline.lab;
   // A bare `?lab` asks for the lab rather than the article, and names none.
-  const isNamed = Boolean(query.get('lab')) || parseFragment(hash).link !== undefined;
+  const { link } = parseFragment(hash);
+  const isNamed = Boolean(query.get('lab')) || link !== undefined;
 
-  let page = pages.find(({ anchors }) => anchors.includes(hash.slice(1)));
+  let page =
+    link === undefined
+      ? pages.find(({ anchors }) => anchors.includes(hash.slice(1)))
+      : chooseSharedPage(pages, named, link, leftAt);
   if (page === undefined) {
     const candidates = pages.filter((one) => !isNamed || canShow(one, named));
     page = candidates[candidates.findLastIndex(isTicked) + 1] ?? candidates.at(-1) ?? pages[0];
@@ -70,6 +80,21 @@ export function chooseOpening(outline: Outline, address: Address, referrer = '')
     return { ...opening, ...chooseRun(lab, ''), areRepeatsOptional: !isEmbedded, isResumed: true };
   }
   return { ...opening, areRepeatsOptional };
+}
+
+/** A shared lab has its own ticks, so the reader's say nothing about where it is. */
+function chooseSharedPage(
+  pages: readonly OutlinePage[],
+  lab: string,
+  link: string,
+  leftAt: string | undefined,
+): OutlinePage | undefined {
+  const left = pages.find(({ anchors }) => leftAt !== undefined && anchors.includes(leftAt));
+  if (left && (!left.lab || canShow(left, lab))) return left;
+
+  const ticks = readRunTicks(nameRun(lab, { link })) ?? [];
+  const own = pages.filter((page) => canShow(page, lab));
+  return own[own.findLastIndex(({ step }) => ticks.includes(step!)) + 1] ?? own.at(-1);
 }
 
 function chooseReading(outline: Outline, address: Address, isFromArticle: boolean): Reading {

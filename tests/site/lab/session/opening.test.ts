@@ -58,6 +58,20 @@ test.each([
   expect([opening.name, opening.page!.step, opening.profile]).toEqual([name, step, 'etcd']);
 });
 
+const shared = { 'quorate:record:main#lab-xyz': { passed: ['b'] } };
+
+test.each([
+  [shared, undefined, 'c'],
+  [{ 'quorate:progress:1:main': ['b'] }, undefined, 'b'],
+  [shared, 'step-b', 'b'],
+  [shared, 'step-by-step', undefined],
+  [shared, 'step-a', 'c'],
+])('a shared lab with %j, reloaded at %s, opens the step %s', (stored, leftAt, step) => {
+  useStorage(stored);
+  const opening = chooseOpening(chapter, urlOf('#lab=xyz'), '', leftAt);
+  expect([opening.name, opening.page!.step]).toEqual(['main#lab-xyz', step]);
+});
+
 const ARTICLE = '/k8s/ha/read/';
 const sample = JSON.parse(readFileSync('tests/host/stored/reading-mode-1.json', 'utf8'));
 const onePage = Object.fromEntries(

@@ -62,6 +62,19 @@ it('leaves the reader’s own ticks alone when they open a colleague’s lab', a
   expect([own.ticks, readTicks(LAB), readProgress(LAB)]).toEqual([[], [], [STEPS[0]]]);
 });
 
+it('names a step by its title in the terminal and for Undo, and records its id', async () => {
+  const tab = new Tab();
+  const { id, title } = tab.session.words.steps[1]!;
+  tab.session.solve(id, true);
+  await settle(tab);
+  const shown = tab.session.feed('workstation').history.join('');
+  expect(shown).toContain(`# Setting up the step “${title}”`);
+  expect(shown).toContain(`# Ready for the step “${title}”`);
+  expect(shown).not.toContain(`'${id}'`);
+  expect(tab.rewinder.undoable.value).toContain(`“${title}”`);
+  expect(tab.rewinder.actions.value[0]!.line).toBe(`# Setting up the step '${id}'`);
+});
+
 it('applies Pause during a rewind, and names what the rewind or a reload drops', async () => {
   const tab = new Tab();
   await tab.run('ls', 'cat', 'echo waiting');

@@ -64,10 +64,11 @@ export class Tab {
   readonly session: LabSession;
   readonly rewinder: Rewinder;
 
-  constructor(addressed: UrlOptions = {}) {
+  /** @param start how the lab opens, if not straight away */
+  constructor(addressed: UrlOptions = {}, start = (session: LabSession) => session.open()) {
     this.session = new LabSession(words, { host: this.relay.host, addressed });
     this.rewinder = rewinderOf(this.session, this.relay);
-    this.session.open();
+    start(this.session);
   }
 
   get isSteady(): boolean {
