@@ -85,7 +85,12 @@ function convert(node: Nodes, previous: Nodes | undefined, context: Context): Te
     case 'code':
       return convertCode(node, previous, context);
     case 'heading':
-      return [convertHeading(node, inner())];
+      return [
+        {
+          ...convertHeading(node, inner()),
+          line: context.firstLine + node.position!.start.line - 1,
+        },
+      ];
     case 'link':
       return [{ kind: 'link', url: node.url, children: inner() }];
     case 'linkReference':

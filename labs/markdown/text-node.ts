@@ -37,6 +37,8 @@ export type TextNode =
       readonly children: readonly TextNode[];
       /** What a link to a heading has after its `#`. */
       readonly anchor?: string;
+      /** A heading's line in the file. */
+      readonly line?: number;
       /** The first number of an ordered list. */
       readonly start?: number;
     }

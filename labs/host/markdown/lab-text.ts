@@ -35,7 +35,10 @@ function formatValues({ values }: MarkdownLab): string {
 }
 
 /** A manual step becomes a comment, so that the terminal says what was left out. */
-function listActions({ blocks, manualSteps = [] }: MarkdownStep): Action[] {
+export function listActions({
+  blocks,
+  manualSteps = [],
+}: Pick<MarkdownStep, 'blocks' | 'manualSteps'>): Action[] {
   const entries = blocks.flatMap(({ commands, hosts }) => {
     const finished = commands.filter(({ isUnfinished }) => !isUnfinished);
     return hosts.flatMap((host) =>

@@ -4,13 +4,17 @@ import {
   type Command,
   type CommandBlock,
   type MarkdownLab,
+  type MarkdownStep,
 } from '../../markdown/markdown-lab.ts';
 import { isLogin } from '../../markdown/commands.ts';
+import type { Action } from '../../topology/action.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { playHidden } from '../player/hidden.ts';
+import type { SectionLines } from '../protocol/lab-file.ts';
 import type { Session } from '../session.ts';
 import { explainFailure } from './failures.ts';
 import { labCommand } from './lab-command.ts';
+import { listActions } from './lab-text.ts';
 import { StepChecks } from './step-checks.ts';
 
 /** Lets the cluster react to the setup before the reader arrives, as in the course's own labs. */
@@ -24,11 +28,16 @@ const DISCONNECT = '\u0003\r~.';
 /** The parts of an open Markdown lab that a lesson written in TypeScript doesn't need. */
 export class MarkdownRun {
   readonly checks: StepChecks;
+  /** Called when a solution starts to use a terminal, or moves to another. */
+  onTerminal: ((terminal: string) => void) | undefined;
   readonly #session: Session;
   readonly #file: MarkdownLab;
   /** The step whose solution was typed last. */
   #solving: string | undefined;
   #solveUntilUs = 0;
+  #terminal: string | undefined;
+  /** The sections without a check that were solved since the last step with one. */
+  #solvedSections: SectionLines[] = [];
 
   private constructor(session: Session, file: MarkdownLab) {
     this.#session = session;
@@ -63,18 +72,50 @@ export class MarkdownRun {
    * because it can't tell the reader's damage from the outage that the setup caused.
    */
   solve(step: string): void {
-    const { lesson, player } = this.#session;
-    if (player.isBusy) return;
-    const { steps } = this.#file;
-    const index = steps.findIndex(({ id }) => id === step);
-    const blocks = steps[index]?.blocks ?? [];
-    const earlier = steps.slice(0, index).flatMap((one) => one.blocks);
+    const found = this.#file.steps.find(({ id }) => id === step);
+    if (found === undefined || this.#session.player.isBusy) return;
+    // A step includes the sections without a check that lead up to it, which may not be repeatable.
+    const solved = this.#solvedSections;
+    this.#solvedSections = [];
+    this.#type(found, (line) => !solved.some((lines) => isWithin(lines, line)));
+    this.#solving = step;
+    this.#solveUntilUs = Infinity;
+  }
+
+  /** Types only the commands of a section that has no check, such as "Before you start". */
+  solveSection(lines: SectionLines): void {
+    if (this.#session.player.isBusy) return;
+    this.#solvedSections.push(lines);
+    this.#solving = undefined;
+    const whole = { blocks: this.#blocks, manualSteps: this.#file.manualSteps };
+    this.#type(whole, (line) => isWithin(lines, line));
+  }
+
+  get #blocks(): CommandBlock[] {
+    const { closingBlocks, steps } = this.#file;
+    return [...steps.flatMap(({ blocks }) => blocks), ...closingBlocks];
+  }
+
+  #type(
+    part: Pick<MarkdownStep, 'blocks' | 'manualSteps'>,
+    isWanted: (line: number) => boolean,
+  ): void {
+    const blocks = part.blocks.filter(({ line }) => isWanted(line));
+    const manualSteps = part.manualSteps?.filter(({ line }) => isWanted(line)) ?? [];
+    const earlier = this.#blocks.filter(({ line }) => line < (blocks[0]?.line ?? 0));
+    this.#terminal = undefined;
     for (const host of new Set(blocks.flatMap(({ hosts }) => hosts))) {
       this.#restoreLogin(host, findOpenLogin(earlier, host));
     }
-    for (const action of lesson.words.steps[index]?.solution ?? []) player.play(action);
-    this.#solving = step;
-    this.#solveUntilUs = Infinity;
+    for (const action of listActions({ blocks, manualSteps })) this.#play(action);
+  }
+
+  #play(action: Action): void {
+    const onTerminal = (terminal: string): void => {
+      if (terminal !== this.#terminal) this.onTerminal?.(terminal);
+      this.#terminal = terminal;
+    };
+    this.#session.player.play(action, { onTerminal });
   }
 
   /** The reader's ssh session may be frozen, or on another host than the commands are meant for. */
@@ -86,8 +127,12 @@ export class MarkdownRun {
     if (isStuck || foreground?.startsWith('ssh ')) {
       this.#session.input({ type: 'type', terminal, text: DISCONNECT });
     }
-    if (login !== undefined) this.#session.player.play({ machine: terminal, command: login });
+    if (login !== undefined) this.#play({ machine: terminal, command: login });
   }
+}
+
+function isWithin({ before = Infinity, from }: SectionLines, line: number): boolean {
+  return from <= line && line < before;
 }
 
 /** The `ssh HOST` command that the blocks entered in a terminal without a later `exit`. */

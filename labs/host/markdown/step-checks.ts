@@ -19,11 +19,16 @@ export class StepChecks {
   readonly #cluster: Cluster;
   readonly #steps: readonly MarkdownStep[];
   readonly #schedule: CheckSchedule;
+  /** The hosts that are off when the reader arrives. Naming one could give a puzzle away. */
+  readonly #offAtStart: readonly string[];
   #passedCount = 0;
 
   constructor(cluster: Cluster, steps: readonly MarkdownStep[]) {
     this.#cluster = cluster;
     this.#steps = steps;
+    this.#offAtStart = [...cluster.machines.values()].flatMap(({ isOn, name }) =>
+      isOn ? [] : name,
+    );
     this.#schedule = new CheckSchedule(cluster);
     this.#schedule.start(this.#checkSteps());
   }
@@ -32,8 +37,11 @@ export class StepChecks {
   findProblem(step: string): string | undefined {
     const index = this.#steps.findIndex(({ id }) => id === step);
     if (index < this.#passedCount) return undefined;
-    const failed = index === this.#passedCount ? this.failure?.check : undefined;
-    return (failed ?? this.#steps[index]!.checks[0]!).message;
+    const failure = index === this.#passedCount ? this.failure : undefined;
+    if (failure === undefined) return this.#steps[index]!.checks[0]!.message;
+    const { check, host, outcome } = failure;
+    if (outcome !== 'off' || this.#offAtStart.includes(host)) return check.message;
+    return `This step can’t be checked while ${host} is powered off, because its check runs there.`;
   }
 
   /** Moves on past steps that had passed in a saved lab, in case its replay missed their moment. */

@@ -36,6 +36,8 @@ export interface PlayOptions {
   readonly hidesWaits?: boolean;
   /** Default: 15 minutes, on top of the action's own wait */
   readonly timeoutUs?: number;
+  /** Called when it's a command's turn, before any key is pressed in its terminal. */
+  readonly onTerminal?: (terminal: string) => void;
   /** Called once the action has had its full effect, so it may decide what to play next. */
   readonly onEnd?: (outcome: Outcome) => void;
 }
@@ -203,6 +205,7 @@ export class Player {
   #type(entry: Entry, terminal: string): boolean {
     const { nowUs } = this.#session;
     const delayUs = this.#isRunbook ? PASTE_US : 0;
+    if (!entry.keyboard) entry.onTerminal?.(terminal);
     if (!entry.keyboard && delayUs > 0) this.#wakeAfter(delayUs);
     entry.keyboard ??= new Keyboard(this.#session, terminal, this.#isRunbook);
     entry.sinceUs ??= nowUs;

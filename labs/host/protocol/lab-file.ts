@@ -6,6 +6,12 @@ import type { PageText } from '../../markdown/text-node.ts';
 export type { MarkdownLab, Warning } from '../../markdown/markdown-lab.ts';
 export type * from '../../markdown/text-node.ts';
 
+/** A `##` section's lines in a lab's file. The last section has no end. */
+export interface SectionLines {
+  readonly from: number;
+  readonly before?: number;
+}
+
 /** A Markdown file, as a link or the browser's storage holds it. */
 export interface LabSource {
   /** The file's name without its extension, which is the title if the text has none. */

@@ -16,6 +16,7 @@ import type {
   LookBackRequest,
   PastReply,
 } from './history.ts';
+import type { SectionLines } from './lab-file.ts';
 import type { SolverProgress } from './solver-progress.ts';
 import type { StepResult } from './step-result.ts';
 import type { SceneReply } from './scene.ts';
@@ -245,6 +246,8 @@ export type LabRequest =
   | { readonly type: 'skip'; readonly byUs: number }
   /** Restores a step's starting state and, unless `isSetup`, types its solution. */
   | { readonly type: 'solve'; readonly step: string; readonly isSetup?: true }
+  /** Types the commands of a Markdown lab's section that has no check. */
+  | { readonly type: 'solve-section'; readonly lines: SectionLines }
   /** Whether the diagram is visible. No scenes are sent while it isn't. */
   | { readonly type: 'watch'; readonly isWatching: boolean }
   /** While the inspector is open, a change to a counter, such as a Raft index, sends a scene. */
@@ -327,6 +330,8 @@ export type LabReply =
   | { readonly type: 'command'; readonly line: string; readonly code: number; why?: WhyQuery }
   /** The last command line of a replay, which *Why?* may still be about. */
   | { readonly type: 'last-command'; readonly line: string; readonly code: number }
+  /** A Markdown lab's solution continues in this terminal. */
+  | { readonly type: 'solving-in'; readonly terminal: string }
   | SceneReply
   /** Programs that the reader ran have been answered or have failed. Replays report none. */
   | { readonly type: 'routes'; readonly routes: readonly CommandRoute[] }

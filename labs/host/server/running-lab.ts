@@ -80,13 +80,15 @@ export class RunningLab {
 
   /** Starts the clock. */
   start(speed: number): void {
-    const { clock, guarded, reporter, session } = this.#context;
+    const { clock, guarded, reply, reporter, session } = this.#context;
     const pacer = new Pacer(session, clock, speed, () => guarded(() => reporter.report(pacer)));
     pacer.isQuiet = () => reporter.activity.isQuiet;
     pacer.isPending = () => this.#isPending();
     reporter.activity.note();
     this.#pacer = pacer;
     session.beforeInput = (input) => this.#announce(input);
+    const { markdown } = session;
+    if (markdown) markdown.onTerminal = (terminal) => reply({ type: 'solving-in', terminal });
   }
 
   #isPending(): boolean {
@@ -141,6 +143,10 @@ export class RunningLab {
         break;
       case 'solve':
         yield* this.#solve(request.step, request.isSetup);
+        break;
+      case 'solve-section':
+        session.markdown?.solveSection(request.lines);
+        pacer.hurry();
         break;
       case 'visibility':
         pacer.setHidden(request.isHidden);

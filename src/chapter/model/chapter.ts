@@ -3,6 +3,7 @@
  * explanations are shown. The page is drawn from it, and nothing reads it back from the DOM.
  * It works without the lab, which may still be loading or, on a phone, may never open.
  */
+import type { SectionLines } from '../../../labs/host/protocol/lab-file.ts';
 import { hasPassed, type LabStep } from '../../progress/passed-steps.ts';
 import { readRunTicks, readTicks } from '../../progress/ticks.ts';
 import { pageKey } from '../../questions/answers.ts';
@@ -16,6 +17,8 @@ export interface ChapterStep {
   /** The lab's step. Undefined for a section that's only read. */
   readonly id?: string | undefined;
   readonly lab?: string | undefined;
+  /** For a Markdown lab's section that has commands, but no check. */
+  readonly lines?: SectionLines;
   /** A reader who has passed this step of Essentials can finish the chapter without this one. */
   readonly original?: LabStep | undefined;
   readonly quiz?: readonly Question[];

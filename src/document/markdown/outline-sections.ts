@@ -19,9 +19,13 @@ export function outlineSections(body: readonly TextNode[], words: LessonText): C
     if (node.kind === 'step') return checked.filter(({ id }) => id === node.id);
     if (!isHeading(node) || nodes[at - 1]?.kind === 'step') return [];
     const end = nodes.findIndex((later, index) => index > at && isHeading(later));
-    const isAppendix = !nodes.slice(at, end < 0 ? undefined : end).some(hasCommands);
-    if (lastCheck >= 0 && at > lastCheck && isAppendix) return [];
-    return [{ title: textOf(node), anchor: ANCHOR_PREFIX + node.anchor }];
+    const section = { title: textOf(node), anchor: ANCHOR_PREFIX + node.anchor };
+    if (!nodes.slice(at, end < 0 ? undefined : end).some(hasCommands)) {
+      return lastCheck >= 0 && at > lastCheck ? [] : [section];
+    }
+    const next = nodes[end];
+    const lines = { from: node.line!, ...(next && isHeading(next) && { before: next.line! }) };
+    return [{ ...section, lines }];
   });
 }
 

@@ -1,5 +1,4 @@
 import { frame, goForward } from '../../chapter/frame/frame.ts';
-import { frameAt } from './connect-frame.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import AllDone from './AllDone.tsx';
 import StepNav from './StepNav.tsx';
@@ -16,11 +15,11 @@ interface Props {
 export default function Steps({ session, next }: Props) {
   const { steps } = session.words;
   const step = steps.find(({ id }) => id === session.shownStep.value);
-  const section = frame.steps[frameAt.value];
+  const section = session.shownSection.value;
   return (
     <section class="q-steps" aria-label="Steps">
       <StepNav session={session} />
-      {section && section.id === undefined ? (
+      {section ? (
         <UncheckedStep title={section.title} />
       ) : step === undefined ? (
         <AllDone session={session} next={next} />

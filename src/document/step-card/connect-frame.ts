@@ -30,9 +30,14 @@ function syncSelection(session: LabSession): void {
     selectStep(at, move);
     isFollowingCard = false;
   };
-  frameAt.value = frame.at;
-  onSelect.add(() => {
+  const noteSelection = (): void => {
+    const selected = frame.steps[frame.at];
     frameAt.value = frame.at;
+    session.shownSection.value = selected?.id === undefined ? selected : undefined;
+  };
+  noteSelection();
+  onSelect.add(() => {
+    noteSelection();
     if (isFollowingCard) return;
     isWaiting ||= !hasResults();
     showOnCard();

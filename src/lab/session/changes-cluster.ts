@@ -7,6 +7,7 @@ const ACTIONS = new Set<LabRequest['type']>([
   'write-file',
   'skip',
   'solve',
+  'solve-section',
 ]);
 
 /** Such a request ends a look back, and an earlier command's dot would mislead after it. */

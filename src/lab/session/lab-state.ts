@@ -11,6 +11,7 @@ import type {
   Story,
   Traffic,
 } from '../../../labs/host/protocol/protocol.ts';
+import type { SectionLines } from '../../../labs/host/protocol/lab-file.ts';
 import type { IncidentReply } from '../../../labs/host/protocol/incident.ts';
 import { applySceneReply } from '../../../labs/host/protocol/scene.ts';
 import type { Prompt } from '../../../labs/host/protocol/shells.ts';
@@ -33,6 +34,12 @@ export type Disclosure = 'all' | 'symptoms' | 'none';
 
 /** A shared lab that hasn't been opened yet, or the reason why it can't be. */
 export type Invitation = LabRecord | { readonly problem: string };
+
+/** A section of a Markdown lab that has no check. Without commands, it has no `lines`. */
+export interface UncheckedSection {
+  readonly title: string;
+  readonly lines?: SectionLines;
+}
 
 /** What a lab runs before the reader takes over: a saved run, a script or the earlier steps. */
 const PREPARATIONS = ['replay', 'script', 'step'] as const;
@@ -86,6 +93,8 @@ export class LabState {
   );
   /** The step on the card, or undefined for the completion message. Set it with `showStep`. */
   readonly shownStep = signal<string | undefined>(undefined);
+  /** Set while the card shows this instead of `shownStep`. */
+  readonly shownSection = signal<UncheckedSection | undefined>(undefined);
   readonly isFastForwardOn = signal(readFastForward());
   readonly clock = signal(STOPPED);
   /** Incremented on every start of the lab, and used as a key for per-run state. */
@@ -173,6 +182,9 @@ export class LabState {
       case 'wire':
       case 'body':
         for (const listener of this.onRequestLog) listener(reply);
+        return;
+      case 'solving-in':
+        this.shownTerminal.value = reply.terminal;
         return;
       case 'trace':
         this.trace.value = reply.trace;

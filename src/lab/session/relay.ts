@@ -18,6 +18,7 @@ const CHANGES: ReadonlySet<LabRequest['type']> = new Set([
   'fault',
   'save-file',
   'solve',
+  'solve-section',
   'skip',
 ]);
 

@@ -1,4 +1,5 @@
 import { computed } from '@preact/signals';
+import type { SectionLines } from '../../../../labs/host/protocol/lab-file.ts';
 import type { Fault, LabRequest } from '../../../../labs/host/protocol/protocol.ts';
 import { disconnectKeysOf, type Freeze } from '../../../../labs/host/protocol/ssh.ts';
 import { hostsOf } from '../../../diagram/scene/fault-hosts.ts';
@@ -141,6 +142,16 @@ export class ReaderActions {
   }
 
   solve(step: string, isSetup: boolean): void {
+    const title = this.#lab.words.steps.find(({ id }) => id === step)?.title;
+    const request = { type: 'solve', step, ...(isSetup && { isSetup }) } as const;
+    this.#addSolution(`${isSetup ? 'Set up' : 'Solve'} “${title}”`, request);
+  }
+
+  solveSection(title: string, lines: SectionLines): void {
+    this.#addSolution(`Solve “${title}”`, { type: 'solve-section', lines });
+  }
+
+  #addSolution(name: string, request: LabRequest): void {
     const { isFilesShown, shownPart, shownTerminal, words } = this.#lab;
     isFilesShown.value = false;
     shownPart.value = 'terminal';
@@ -148,10 +159,9 @@ export class ReaderActions {
       shownTerminal.value = words.firstTerminal;
       this.#clearMessage();
       this.#navigator.handleSolve();
-      this.#send({ type: 'solve', step, ...(isSetup && { isSetup }) });
+      this.#send(request);
     };
-    const title = words.steps.find(({ id }) => id === step)?.title;
-    this.add({ kind: 'request', name: `${isSetup ? 'Set up' : 'Solve'} “${title}”`, onStart });
+    this.add({ kind: 'request', name, onStart });
   }
 
   /** It was about the previous action. */
