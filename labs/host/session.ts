@@ -99,7 +99,8 @@ export class Session {
   readonly #steps: StepList;
   /** Set by `complete`. */
   #controls: Controls | undefined;
-  #expectations: Expectations | undefined;
+  /** Set by `complete`, if the lesson has any. */
+  expectations: Expectations | undefined;
   /** Also gets what the lesson observes. */
   onObserve: Lesson['observe'];
   readonly #traffic = new TrafficBuffer();
@@ -165,7 +166,7 @@ export class Session {
     this.#controls = new controls(this);
     this.cluster.addToolbox(toolbox);
     const { expectations = [], startIncident, startMarkdown, words } = this.lesson;
-    if (expectations.length > 0) this.#expectations = yield* loadExpectations(this.cluster);
+    if (expectations.length > 0) this.expectations = yield* loadExpectations(this.cluster);
     yield* this.#controls.finishCluster(between);
     const { kernel, topology } = this.cluster;
     placeholdersOf(kernel).coversBuiltIn = runsRealInstalls(topology) && !startMarkdown;
@@ -176,7 +177,7 @@ export class Session {
         this.onObserve?.(view, program);
       });
     }
-    this.#expectations?.start(expectations, () => this.lesson.observe?.(this.view));
+    this.expectations?.start(expectations, () => this.lesson.observe?.(this.view));
     if (startIncident) this.incident = yield* startIncident(this.cluster, between);
     if (startMarkdown) this.markdown = yield* startMarkdown(this, between);
   }
@@ -368,7 +369,7 @@ export class Session {
 
   #viewOf(scene: Scene): LabView {
     const meets: LabView['meets'] = (expectation, sinceUs) =>
-      this.#expectations?.meets(expectation, sinceUs) === true;
+      this.expectations?.meets(expectation, sinceUs) === true;
     const shellCheck: LabView['shellCheck'] = (step) =>
       this.markdown ? this.markdown.checks.findProblem(step) : 'The lab is still starting.';
     return { ...viewLab(this.cluster, this.#history, scene), meets, shellCheck };

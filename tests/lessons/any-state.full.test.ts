@@ -74,7 +74,7 @@ describe.each(tested)('the lab $words.id', (lesson) => {
   }
 
   test.each(inBrokenCluster.filter(isOwn).map(({ lab, seed }) => `${lab}-${seed}`))(
-    'can be solved in a cluster broken with the seed %s',
+    'can be solved in a broken cluster (seed %s)',
     async (seed) => {
       const session = await openSession({ lesson });
       let key: string | undefined;
@@ -88,7 +88,10 @@ describe.each(tested)('the lab $words.id', (lesson) => {
         session.advance(session.nowUs + SETTLE_US, Number.MAX_SAFE_INTEGER);
         playStep(session, id);
         const reason = explainUnpassedStep(session, id);
-        expect(reason && `After ${name}, ${JSON.stringify(action)}: ${reason}`).toBe('');
+        expect(
+          reason &&
+            `${reason}\nThe test broke the cluster first: ${name}, ${JSON.stringify(action)}`,
+        ).toBe('');
       }
       const members = [...session.cluster.machines.values()].flatMap(
         (one) => viewMember(one) ?? [],

@@ -56,13 +56,15 @@ describe.each(selectedLessons)('the lab $words.id', (lesson) => {
     expect(faults.join('\n')).toBe('');
   });
 
-  test('explains each open step, and passes it with the printed solution', async () => {
+  test('passes each step with its solution, and no later step', async () => {
     const session = untouched ?? (await openSession({ lesson }));
     untouched = undefined;
     for (const [at, { id, isUnguided, solution }] of steps.entries()) {
       const current = session.checkSteps().find(({ state }) => state === 'current');
       expect(current?.id).toBe(id);
-      expect(current?.why ?? '').toMatch(/\.$/);
+      const why = current?.why ?? '';
+      const unfinished = `The step '${id}' opens with “${why}”, which needs a full stop.`;
+      expect(why.endsWith('.') ? '' : unfinished).toBe('');
       if (isUnguided) {
         // Do the unguided task as a reader would: run the setup commands in its section of the
         // chapter, then type the solution. *Solve this step* repairs the cluster first, which would
@@ -73,6 +75,8 @@ describe.each(selectedLessons)('the lab $words.id', (lesson) => {
       } else playStep(session, id);
       expect(explainUnpassedStep(session, id)).toBe('');
       const passed = session.checkSteps().filter(({ state }) => state === 'passed');
+      const early = passed.slice(at + 1).map((step) => `Solving '${id}' also passes '${step.id}'.`);
+      expect(early.join('\n')).toBe('');
       expect(passed.map((step) => step.id)).toEqual(steps.slice(0, at + 1).map((step) => step.id));
     }
     expect(session.cluster.kernel.panics).toEqual([]);

@@ -1,5 +1,7 @@
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import type { Session } from '../../labs/host/session.ts';
+import { runCheck } from '../../labs/host/steps/step-list.ts';
+import { isExpectation } from '../../labs/lessons/kit/definition/expectation.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import { teamLessons } from '../../labs/lessons/kit/teams/team.ts';
 
@@ -17,7 +19,18 @@ export const isSelected = (lab: string): boolean => names?.includes(lab) ?? true
 export function explainUnpassedStep(session: Session, id: string): string {
   const step = session.checkSteps().find((one) => one.id === id);
   if (step?.state === 'passed') return '';
-  const why =
-    step?.why !== undefined ? `Its check says: ${step.why}` : 'A step before it is not done.';
-  return `The \`solution\` of step '${id}' does not do it. ${why}`;
+  if (step?.why === undefined) return `The step '${id}' waits for a step before it.`;
+  return explainOpenTask(session, id);
+}
+
+/** Names the step and its open task, and says what the task's check found. */
+export function explainOpenTask({ expectations, lesson, view }: Session, id: string): string {
+  const tasks = lesson.declared?.find((step) => step.id === id)?.tasks;
+  const task = tasks?.[lesson.tasksDone![id]!(view)];
+  const lines = [`The step '${id}' is still open after its solution.`];
+  if (task) lines.push(`Open task '${task.id}': ${task.text}`);
+  const why = runCheck(lesson, id, view);
+  if (why && why !== task?.text) lines.push(`The reader sees: ${why}`);
+  const checks = [task?.check].flat().filter(isExpectation);
+  return [...lines, ...checks.flatMap((check) => expectations!.explain(check))].join('\n');
 }

@@ -38,6 +38,27 @@ test('the report lists each test, with a one-sentence reason for a failure', () 
   ]);
 });
 
+test('tests that fail for one reason are listed together, above that reason', () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  const reporter = new LabReport();
+  const reasons = { broken: 'Open.\nA disk was slow.', other: 'Open. Twice.', fresh: 'Open.' };
+  for (const [name, actual] of Object.entries(reasons)) {
+    const result = () => ({ state: 'failed', errors: [{ actual, expected: '' }] });
+    reporter.onTestCaseResult({ name, result, module: { moduleId: 'lessons.test.ts' } } as never);
+  }
+  reporter.onTestRunEnd([], []);
+  const lines = log.mock.calls.flat();
+  log.mockRestore();
+  expect(lines).toEqual([
+    '✗ The lab broken',
+    '✗ The lab fresh',
+    '    Open.',
+    '✗ The lab other',
+    '    Open. Twice.',
+    '\n0 passed, 3 failed',
+  ]);
+});
+
 test('an unexpected error is printed in full, with its location', () => {
   const [, bug] = report(catchError(() => JSON.parse('{')));
   expect(bug).toMatch(/JSON[^]*lab-report\.test\.ts:\d+/);

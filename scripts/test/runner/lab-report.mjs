@@ -1,5 +1,5 @@
-// The output of `npm run test:lab`, for a lab's author: one line for each test, with the reason
-// under each failure. An unexpected error is printed in full.
+// The output of `npm run test:lab`, for a lab's author: one line for each test, and the failures
+// last, grouped by their reason. An unexpected error is printed in full.
 import { basename } from 'node:path';
 
 /** These tests are about the page, and all others are about the lab. */
@@ -8,15 +8,19 @@ const inLessonFolder = /\/labs\/lessons\/[^/]+\/[^/]+$/;
 
 /** @implements {import('vitest/node').Reporter} */
 export default class LabReport {
-  #counts = { passed: 0, failed: 0 };
+  #passed = 0;
+  /** @type {{ title: string, reason: string }[]} */
+  #failures = [];
 
   /** @param {import('vitest/node').TestCase} test */
   onTestCaseResult(test) {
     const { state, errors = [] } = test.result();
     if (state === 'skipped' || (state === 'passed' && isAboutCourse(test))) return;
-    this.#counts[state] += 1;
-    console.log(`${state === 'passed' ? '✓' : '✗'} ${subjectOf(test)} ${test.name}`);
-    for (const error of errors) console.log(indent(describeError(error)));
+    const title = `${subjectOf(test)} ${test.name}`;
+    if (state === 'passed') {
+      this.#passed += 1;
+      console.log(`✓ ${title}`);
+    } else this.#failures.push({ title, reason: errors.map(describeError).join('\n') });
   }
 
   /**
@@ -24,10 +28,25 @@ export default class LabReport {
    * @param {readonly object[]} loose  errors outside of any test
    */
   onTestRunEnd(modules, loose) {
+    printFailures(this.#failures);
     const errors = [...modules.flatMap((module) => module.errors()), ...loose];
     for (const error of errors) console.log(`✗ ${describeError(error)}`);
-    const { passed, failed } = this.#counts;
-    console.log(`\n${passed} passed, ${failed + errors.length} failed`);
+    console.log(`\n${this.#passed} passed, ${this.#failures.length + errors.length} failed`);
+  }
+}
+
+/**
+ * One mistake fails several tests. A reason that only adds lines to another is the same mistake.
+ * @param {readonly { title: string, reason: string }[]} failures
+ */
+function printFailures(failures) {
+  const reasons = failures.map(({ reason }) => reason).sort((a, b) => a.length - b.length);
+  const groups = Map.groupBy(failures, ({ reason }) =>
+    reasons.find((shorter) => `${reason}\n`.startsWith(`${shorter}\n`)),
+  );
+  for (const [reason, group] of groups) {
+    for (const { title } of group) console.log(`✗ ${title}`);
+    console.log(indent(reason));
   }
 }
 

@@ -18,6 +18,7 @@ import { toLesson } from '../../../labs/lessons/kit/teams/team.ts';
 import type { Fact } from '../../../labs/observers/account/facts.ts';
 import { incident as template } from '../../../scripts/generate/new/incident.ts';
 import { Attempt, codeFor } from '../../incidents/attempt.ts';
+import { explainUnpassedStep } from '../../lessons/selected-lessons.ts';
 import { tryVariants } from '../../lessons/tasks/try-variants.ts';
 
 const CORDON: readonly course.Action[] = [
@@ -90,6 +91,43 @@ describe('in a step', () => {
     playStep(session, step.id);
     expect(session.isDone(step.id)).toBe(true);
     expect((await tryVariants(labWith(step))).problems).toEqual([]);
+  });
+
+  test('its author is told which facts are false, and what was found', async () => {
+    const task = asserting(
+      course.some('node', { name: 'worker-1', isReady: false }),
+      course.hasQuorum(true),
+      course.none('node', { isCordoned: true }),
+      course.exactly(1, 'claim', {}),
+      course.requests('api', 'fails', 'unsettled'),
+      course.hasQuorum(false),
+    );
+    const session = await openSession({ lesson: labOf(task) });
+    expect(explainUnpassedStep(session, 'repair').split('\n')).toEqual([
+      "The step 'repair' is still open after its solution.",
+      "Open task 'a': Do a.",
+      'The reader sees: No.',
+      "False: some('node', { name: 'worker-1', isReady: false })",
+      "Found: 0 matching, among { name: 'worker-1', isReady: true }",
+      "False: none('node', { isCordoned: true })",
+      "Found: 1 matching: { name: 'worker-1', isCordoned: true }",
+      "False: exactly(1, 'claim', {})",
+      'Found: no claim at all',
+      "False: requests('api', 'fails', 'unsettled')",
+      "Found: requests('api', 'works')",
+      'False: hasQuorum(false)',
+      'Found: etcd has { members: 1, available: 1, needed: 1 }',
+    ]);
+  });
+
+  test('its author is told how a command failed', async () => {
+    const session = await openSession({
+      lesson: labOf(taskOf('a', { run: 'cat /srv/gone', otherwise: 'No.' })),
+    });
+    session.runTo(session.nowUs + 2 * SECOND);
+    expect(explainUnpassedStep(session, 'repair')).toContain(
+      'Ran: cat /srv/gone\nFound: exit code 1, cat: /srv/gone: No such file',
+    );
   });
 
   test('a misspelled view, or host in a start, is named', () => {

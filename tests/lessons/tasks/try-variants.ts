@@ -3,6 +3,7 @@ import { openSession } from '../../../labs/host/open-session.ts';
 import { solutionOf } from '../../../labs/lessons/kit/checklists/steps.ts';
 import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
 import type { Task } from '../../../labs/lessons/kit/tasks/index.ts';
+import { explainOpenTask } from '../selected-lessons.ts';
 import { TaskReader } from './task-reader.ts';
 import { variantsOf } from './variants.ts';
 
@@ -25,13 +26,13 @@ export async function tryVariants(lesson: Lesson): Promise<Tally> {
     if (isOwn && lesson.needsSetup![id]!(reader.view)) reader.setUp();
     for (const [at, task] of tasks.entries()) {
       const report = (problem: string): void =>
-        void tally.problems.push(`${id}/${task.id}: ${problem}`);
+        void tally.problems.push(`In the step '${id}', the task '${task.id}' ${problem}`);
       if (reader.done === at) tryTask(reader, task, at, tally, report);
-      else if (task.waitSeconds === undefined) report('it was ticked before the reader did it');
+      else if (task.waitSeconds === undefined) report('is ticked before the reader does it');
       reader.settle(at + 1, SETTLE_SECONDS);
       // A task that leads to another lab stays open in this one.
       if (reader.done > at || task.link) continue;
-      report(`its solution leaves it open (task ${reader.done + 1}: ${reader.advice})`);
+      tally.problems.push(explainOpenTask(session, id));
       return tally;
     }
   }

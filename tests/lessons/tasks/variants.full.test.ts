@@ -19,9 +19,12 @@ const selected = sampled(
   { ci: withEveryCheck, deep: 9, name: ({ words }) => words.id },
 ).filter(({ words }) => isSelected(words.id));
 
-test.each(selected)('$words.id judges the answers derived from its tasks', async (lesson) => {
-  const { equivalent, problems, wrong } = await tryVariants(lesson);
-  expect(problems).toEqual([]);
-  if (withEveryCheck.includes(lesson.words.id))
-    expect(Math.min(equivalent, wrong)).toBeGreaterThan(3);
-});
+test.each(selected)(
+  '$words.id ticks each task for right answers, and for no wrong one',
+  async (lesson) => {
+    const { equivalent, problems, wrong } = await tryVariants(lesson);
+    expect(problems.join('\n')).toBe('');
+    if (withEveryCheck.includes(lesson.words.id))
+      expect(Math.min(equivalent, wrong)).toBeGreaterThan(3);
+  },
+);
