@@ -2,7 +2,7 @@
  * Decides which commands the lab can't run, and says why. A command that is merely likely to fail
  * still runs, so that the test reports it.
  */
-import { findNearMiss } from '../markdown/near-miss.ts';
+import { findNearMiss } from '../shell/near-miss.ts';
 import { isPromQl } from '../markdown/promql.ts';
 import { findCalls, withoutComments, type Call } from './calls.ts';
 import { shorten, type PlannedCommand } from './entry.ts';

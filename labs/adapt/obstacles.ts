@@ -4,7 +4,7 @@ import { BUILTINS, MISSING_FEATURES, PROGRAMS } from './inventory.ts';
 import { parseKubectl, type Kubectl } from './kubectl.ts';
 import { crictlOperands, etcdOperands } from './operands.ts';
 import { findLackingSubcommand } from './subcommands.ts';
-import { findNearMiss } from '../markdown/near-miss.ts';
+import { findNearMiss } from '../shell/near-miss.ts';
 
 const ENDLESS = 'It runs until you press Ctrl-C.';
 const EDITOR = 'It opens an editor, so you have to make the change yourself.';

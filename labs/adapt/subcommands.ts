@@ -2,7 +2,7 @@
  * Finds the subcommands and flags that the lab's programs lack. Importing the programs would put
  * them in the adapter's download, so tests/adapt/lacking.test.ts compares these tables with theirs.
  */
-import { findNearMiss } from '../markdown/near-miss.ts';
+import { findNearMiss } from '../shell/near-miss.ts';
 import { operandsOf, type Call } from './calls.ts';
 import { CRICTL_COMMANDS, KUBECTL_COMMANDS, words } from './inventory.ts';
 import { kubectlOperands } from './kubectl.ts';

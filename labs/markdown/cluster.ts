@@ -11,7 +11,7 @@ import {
   type TopologySpec,
 } from '../topology/spec.ts';
 import { collectMistakes } from './mistakes.ts';
-import { suggest } from './near-miss.ts';
+import { suggest } from '../shell/near-miss.ts';
 import { looksLikePin, PIN_KEY } from './pinned-generation.ts';
 import type { Field } from './yaml-fields.ts';
 

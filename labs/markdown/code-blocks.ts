@@ -10,7 +10,7 @@ import {
 import type { CodeElement } from './elements.ts';
 import { resolveHosts } from './hosts.ts';
 import { LabFileError, type CheckBlock } from './markdown-lab.ts';
-import { findNearMiss } from './near-miss.ts';
+import { findNearMiss } from '../shell/near-miss.ts';
 import type { AppliedSettings, BlockContents, Fence } from './settings/apply.ts';
 import { straightenShell, straightenYaml } from './text.ts';
 

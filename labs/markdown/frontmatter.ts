@@ -3,7 +3,7 @@ import { CLUSTER_KEYS, readCluster } from './cluster.ts';
 import { refuseLogins, splitCommands } from './commands.ts';
 import { LabFileError, type Command, type Warning } from './markdown-lab.ts';
 import { collectMistakes, type Mistakes } from './mistakes.ts';
-import { findNearMiss } from './near-miss.ts';
+import { findNearMiss } from '../shell/near-miss.ts';
 import { findIgnoredPins, PIN_KEY } from './pinned-generation.ts';
 import { readSettings, SETTINGS_KEYS, type RunbookSettings } from './settings/index.ts';
 import { Field } from './yaml-fields.ts';

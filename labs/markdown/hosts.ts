@@ -1,5 +1,5 @@
 import { isStacked, machinesOf, type TopologySpec } from '../topology/spec.ts';
-import { suggest } from './near-miss.ts';
+import { suggest } from '../shell/near-miss.ts';
 
 /** `on` is a comma-separated list of host names and roles. */
 export function resolveHosts(

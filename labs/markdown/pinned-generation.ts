@@ -8,7 +8,7 @@ import {
 } from '../topology/generations.ts';
 import type { TopologySpec } from '../topology/spec.ts';
 import type { Warning } from './markdown-lab.ts';
-import { findNearMiss } from './near-miss.ts';
+import { findNearMiss } from '../shell/near-miss.ts';
 import type { Field } from './yaml-fields.ts';
 
 /** It's at the top level because `cluster` may be only a playground's name. */

@@ -9,7 +9,7 @@ import {
   type YAMLError,
 } from 'yaml';
 import { LabFileError } from './markdown-lab.ts';
-import { suggest } from './near-miss.ts';
+import { suggest } from '../shell/near-miss.ts';
 import { straightenYaml } from './text.ts';
 
 const TOO_DEEP = 'The frontmatter is nested too deeply. Remove some levels of lists or brackets.';

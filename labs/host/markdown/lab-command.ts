@@ -2,7 +2,7 @@
 import { MILLISECOND, sleep, type Program } from '../../cluster/kernel/index.ts';
 import { baseName, type Machine } from '../../cluster/machine/index.ts';
 import type { Lookup } from '../../markdown/markdown-lab.ts';
-import { suggest } from '../../markdown/near-miss.ts';
+import { suggest } from '../../shell/near-miss.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { Fault } from '../../topology/fault.ts';
 import { staticPodNames } from '../../topology/static-pods.ts';

@@ -1,7 +1,7 @@
 /* `lab lookup NAME`, which prints a placeholder's value. Filled-in commands call it. */
 import { MILLISECOND, SECOND, sleep, type Program } from '../../cluster/kernel/index.ts';
 import type { Lookup } from '../../markdown/markdown-lab.ts';
-import { suggest } from '../../markdown/near-miss.ts';
+import { suggest } from '../../shell/near-miss.ts';
 import { isPlain } from '../../markdown/settings/values.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import { LOOKUP_FAILED } from './failures.ts';

@@ -10,7 +10,7 @@ import type { TopologySpec } from '../../topology/spec.ts';
 import { resolveHosts } from '../hosts.ts';
 import type { FilledValue } from '../markdown-lab.ts';
 import type { Mistakes } from '../mistakes.ts';
-import { suggest } from '../near-miss.ts';
+import { suggest } from '../../shell/near-miss.ts';
 import { normalizeText, straightenShell } from '../text.ts';
 import type { Field } from '../yaml-fields.ts';
 

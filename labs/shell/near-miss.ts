@@ -1,4 +1,4 @@
-import { editDistance } from '../shell/cobra.ts';
+import { editDistance } from './cobra.ts';
 
 /** The name that `word` is probably a misspelling of. Returns undefined for an exact match. */
 export function findNearMiss(word: string, names: readonly string[]): string | undefined {
