@@ -30,6 +30,8 @@ export interface Chapter {
   readonly taskSetup: readonly Action[];
   /** The ids in its `<Step>` tags. */
   readonly markedSteps?: readonly string[];
+  /** The labs of all parts of its page, since a `<Step>` tag may come before its lab's part. */
+  readonly pageLabs?: readonly string[];
   /** Set if the actions are the tasks of its lab's guided steps, rather than tags in its text. */
   readonly hasChecklists?: true;
 }
@@ -99,7 +101,9 @@ export function readParts(file: string, text: string): Chapter[] {
   const others = rest.flatMap((lab, at) =>
     at % 2 === 0 ? [{ ...readChapter(file, rest[at + 1]!), name: lab, lab }] : [],
   );
-  return [readChapter(file, first), ...others];
+  const parts = [readChapter(file, first), ...others];
+  const pageLabs = parts.map(({ lab }) => lab);
+  return parts.map((part) => ({ ...part, pageLabs }));
 }
 
 /** @throws if a tag can't be parsed, so that none is silently skipped. */

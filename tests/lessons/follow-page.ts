@@ -5,7 +5,11 @@ import type { StepResult } from '../../labs/host/protocol/protocol.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { onTeamPage } from '../../labs/host/steps/team-page.ts';
 import { findLesson } from '../../labs/lessons/index.ts';
+import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
+import { checkActions } from '../../labs/topology/check-action.ts';
+import { checkUnits } from '../../labs/topology/check-names.ts';
+import { checkStepId } from '../../src/curriculum/check-step-id.ts';
 import { followText } from './chapter-reader.ts';
 import type { Chapter } from './chapter-text.ts';
 import { attempt } from './your-turn.ts';
@@ -22,6 +26,9 @@ const DIAGRAM_STEPS: Readonly<Record<string, readonly string[]>> = { leases: ['h
  */
 export async function findPageFaults(page: Chapter, pauseS: number): Promise<string[]> {
   const lesson = findLesson(page.lab)!;
+  const mistakes = checkTags(page, lesson);
+  if (mistakes.length > 0) return mistakes.map((mistake) => `${page.file}: ${mistake}`);
+
   const session = await openSession({ lesson: onTeamPage(lesson, page.markedSteps) });
   // A check that runs a command needs a moment, which even the fastest reader leaves it.
   const pauseMinS = lesson.expectations?.some((one) => 'run' in one) ? 2 : 0;
@@ -51,6 +58,18 @@ export async function findPageFaults(page: Chapter, pauseS: number): Promise<str
   }
   if (faults.length === 0 && task) faults.push(...findTaskFaults(session, task));
   return faults.map((fault) => `${page.file}: ${fault}`);
+}
+
+function checkTags(page: Chapter, { topology }: Lesson): string[] {
+  const { actions, markedSteps = [], pageLabs = [page.lab] } = page;
+  const labs = pageLabs.flatMap((lab) => findLesson(lab)?.words ?? []);
+  const faults = actions.flatMap((action) => ('fault' in action ? action.fault : []));
+  const hosts = topology.machines.map(({ name }) => name);
+  const mistake = checkActions(faults, hosts) ?? checkUnits(faults, [topology, actions]);
+  return [
+    ...markedSteps.flatMap((id) => checkStepId(id, labs) ?? []),
+    ...(mistake === undefined ? [] : [`In a <Fault> tag, ${mistake}.`]),
+  ];
 }
 
 function describeOpenStep(

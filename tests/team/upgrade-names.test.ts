@@ -40,6 +40,13 @@ test.each([
   );
 });
 
+test('a mistake in a lab’s steps is reported in their file', () => {
+  const folder = upgradeLabs(useCopy());
+  const source = readFileSync('scripts/generate/new/steps.ts', 'utf8');
+  writeFileSync(`${folder}/labs/silent-worker/steps.ts`, source.replace('hint:', 'hnit:'));
+  expect(load(folder)).toMatch(/silent-worker\/steps\.ts: In the task 'stop' .*`hint`\?/);
+});
+
 test('after the upgrade steps, the lab loads, stays on generation 1 and can be solved', async () => {
   const folder = upgradeLabs(useCopy());
   expect(load(folder)).toBe('');

@@ -99,6 +99,14 @@ describe('a page on a course lab', () => {
     ]);
   });
 
+  test('fails on a step or a unit that its lab doesn’t have', async () => {
+    const body = '<Step id="one-dwon" />\n<Fault kind="stop" machine="etcd-1" unit="etdc" />';
+    expect(await follow(body)).toEqual([
+      expect.stringMatching(/ours\.mdx: <Step id="one-dwon" \/> .* The steps are .*one-down/),
+      expect.stringContaining("In a <Fault> tag, there's no unit 'etdc'"),
+    ]);
+  });
+
   test('is told which task it leaves out, and passes once it has that task', async () => {
     const page = (body: string): string =>
       `<Step id="one-down" />

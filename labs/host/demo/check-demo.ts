@@ -3,10 +3,15 @@ import type { ControlAction, Demo } from '../../demos/demo.ts';
 import { checkFacts } from '../../observers/account/check-facts.ts';
 import { commandOf, parseWait, type Action } from '../../topology/action.ts';
 import { checkActions } from '../../topology/check-action.ts';
+import { checkUnits } from '../../topology/check-names.ts';
 import type { Session } from '../session.ts';
 
 /** @throws for a mistake in a phase's facts */
 export function assertPhases(demo: Demo): void {
+  // A command takes simulated time, and its requests would change the recorded run.
+  if (demo.phases.some((phase) => 'run' in phase)) {
+    fail(demo, "a phase can't have `run`, because it’s chosen anew for each frame. Use `asserts`");
+  }
   // Demos on different clusters share phases, so any host's name may be right.
   const mistake = checkFacts(demo.phases.flatMap(({ asserts }) => asserts));
   if (mistake !== undefined) fail(demo, `in a phase, ${mistake}`);
@@ -19,7 +24,10 @@ export function assertActions(demo: Demo, session: Session, all: readonly Contro
     if ('pauseSeconds' in action) return [];
     return ['writer' in action ? action.command : action];
   });
-  const mistake = checkActions(actions, [...session.cluster.machines.keys()]);
+  const { machines, topology } = session.cluster;
+  const mistake =
+    checkActions(actions, [...machines.keys()]) ??
+    checkUnits(actions, [topology, demo.setup, demo.controls]);
   if (mistake !== undefined) fail(demo, mistake);
 }
 

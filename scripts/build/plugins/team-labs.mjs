@@ -18,7 +18,7 @@ async function checkLabs() {
   const faults = teamLessons.flatMap((lesson) => {
     const fault = findFault(lesson);
     const folder = lesson.words.id.replace('team/', `${teamFolder}/labs/`);
-    return fault === '' ? [] : `${folder}/lesson.ts: ${fault}`;
+    return fault === '' ? [] : `${folder}: ${fault}`;
   });
   const all = [...skippedFiles, ...faults];
   if (all.length > 0) throw new Error(all.join('\n'));

@@ -1,6 +1,7 @@
 import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../../../topology/generations.ts';
 import { checkFacts } from '../../../observers/account/check-facts.ts';
 import { checkActions } from '../../../topology/check-action.ts';
+import { checkHighlight, checkUnits } from '../../../topology/check-names.ts';
 import { checkExpectation, type Expectation } from './expectation.ts';
 import { checkFocus } from './focus.ts';
 import type { Lesson } from './lesson.ts';
@@ -36,8 +37,26 @@ export function findFault(lesson: Lesson): string {
   const unknownVersion = checkWrittenFor(writtenFor);
   if (unknownVersion !== undefined) return `${unknownVersion}.`;
   const machines = topology.machines.map(({ name }) => name);
-  if (machines.includes(words.firstTerminal)) return checkNotation(lesson, machines);
+  if (machines.includes(words.firstTerminal)) {
+    return checkNotation(lesson, machines) || checkNames(lesson, machines);
+  }
   return `\`firstTerminal\` is '${words.firstTerminal}'. The hosts are ${machines.join(', ')}.`;
+}
+
+function checkNames({ starts, topology, words }: Lesson, hosts: string[]): string {
+  const source = [topology, words.steps];
+  const inSetup = checkUnits(topology.past ?? [], source);
+  if (inSetup !== undefined) return `In the setup, ${inSetup}.`;
+
+  const zones = topology.machines.map(({ zone }) => zone);
+  for (const step of words.steps) {
+    const highlights = [step, ...(step.tasks ?? [])].map(({ highlight = [] }) => highlight);
+    const mistake =
+      checkUnits([...(starts[step.id] ?? []), ...step.solution], source) ??
+      highlights.map((names) => checkHighlight(names, hosts, zones)).find(Boolean);
+    if (mistake !== undefined) return `In the step '${step.id}', ${mistake}.`;
+  }
+  return '';
 }
 
 function checkNotation(
@@ -48,7 +67,7 @@ function checkNotation(
     const named = list.flatMap((start) => ('machine' in start ? start.machine : []));
     const unknown = named.find((host) => !hosts.includes(host));
     if (unknown === undefined) continue;
-    return `The step '${id}' starts with a host '${unknown}'. The hosts are ${hosts.join(', ')}.`;
+    return `In the \`starts\` of the step '${id}', there's no host '${unknown}'. The hosts are ${hosts.join(', ')}.`;
   }
   const inSetup = checkActions(topology.past ?? [], hosts);
   if (inSetup !== undefined) return `In the setup, ${inSetup}.`;

@@ -11,6 +11,7 @@ import { checkFacts } from '../../../observers/account/check-facts.ts';
 import type { Fact } from '../../../observers/account/facts.ts';
 import type { HostCommand } from '../../../topology/action.ts';
 import { checkActions } from '../../../topology/check-action.ts';
+import { checkFieldNames } from '../../../topology/check-names.ts';
 
 export type Expectation = FactExpectation | ShellExpectation;
 
@@ -42,8 +43,8 @@ export function checkExpectation(
   if ('kind' in others) return 'a fact has to be in a list: { asserts: [fact], otherwise }';
   if ((asserts === undefined) === (run === undefined)) return 'give either `run` or `asserts`';
   if ('machine' in others) return 'a host goes with its command: run: { machine, command }';
-  const [stray] = Object.keys(others);
-  if (stray !== undefined) return `\`${stray}\` isn't a known field`;
+  const stray = checkFieldNames(others, ['asserts', 'run', 'otherwise']);
+  if (stray !== undefined) return stray;
   if (typeof otherwise !== 'string' || otherwise.trim() === '') return '`otherwise` must be text';
   if (asserts !== undefined) {
     const facts = asserts as readonly Fact[];

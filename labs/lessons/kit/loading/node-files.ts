@@ -74,11 +74,22 @@ function describeMissing(name: string): string {
 
 function skip(file: string, { message, stack = '' }: Error, name: string): void {
   const { relative } = process.getBuiltinModule('node:path');
-  // Node puts a syntax error's file and line at the top of the stack trace.
-  const [, place = file] = /^(?:file:\/\/)?(.+\.ts:\d+)\n/.exec(stack) ?? [];
-  const fault = `${relative('', decodeURI(place))}: ${message}${adviseOn(message)}`;
+  const fault = `${relative('', findPlace(file, stack))}: ${message}${adviseOn(message)}`;
   skippedFiles.push(fault);
   process.stderr.write(`${fault}. Skipping this ${name === 'lesson' ? 'lab' : name}.\n`);
+}
+
+/** The mistake may be in a file that `file` imports, as `lesson.ts` does `steps.ts`. */
+function findPlace(file: string, stack: string): string {
+  const { dirname } = process.getBuiltinModule('node:path');
+  const { fileURLToPath } = process.getBuiltinModule('node:url');
+  // Node puts a syntax error's file and line at the top of the stack trace.
+  const [, unparsed] = /^(?:file:\/\/)?(.+\.ts:\d+)\n/.exec(stack) ?? [];
+  if (unparsed !== undefined) return decodeURI(unparsed);
+
+  const callers = [...stack.matchAll(/(file:\/\/\S+\.ts):\d+:\d+/g)];
+  const paths = callers.map(([, url]) => fileURLToPath(url!));
+  return paths.find((path) => dirname(path) === dirname(file)) ?? file;
 }
 
 function adviseOn(message: string): string {

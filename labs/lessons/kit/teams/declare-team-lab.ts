@@ -1,4 +1,5 @@
 import { checkActions } from '../../../topology/check-action.ts';
+import { checkFieldNames } from '../../../topology/check-names.ts';
 import { declareLab } from '../tasks/declare.ts';
 import type { DeclaredLab, LabDeclaration, Step, Task } from '../tasks/declare.ts';
 
@@ -111,8 +112,8 @@ function checkFields<T extends object>(
   known: object,
   required: readonly (keyof T & string)[],
 ): string | undefined {
-  const unknown = Object.keys(owner).find((field) => !Object.hasOwn(known, field));
-  if (unknown !== undefined) return `\`${unknown}\` isn't a known field`;
+  const unknown = checkFieldNames(owner, Object.keys(known));
+  if (unknown !== undefined) return unknown;
   const missing = required.find((field) => !owner[field]);
   return missing && `\`${missing}\` is missing`;
 }
