@@ -42,10 +42,17 @@ export interface Link {
 }
 
 /** Something that happens before the reader is paged. */
-export interface Change {
+export type Change = Action | NotedAction;
+
+interface NotedAction {
   readonly run: Action;
-  /** The entry in the debrief's timeline. Omit it for a line that only waits. */
+  /** The entry in the debrief's timeline. */
   readonly note?: string;
+}
+
+export function splitChange(change: Change): NotedAction {
+  const isNoted = typeof change === 'object' && change !== null && 'run' in change;
+  return isNoted ? change : { run: change };
 }
 
 /** One command on the shortest path from the ticket to the cause. */

@@ -2,14 +2,15 @@
 import { checkExpectation, isExpectation } from '../lessons/kit/definition/expectation.ts';
 import { isFault, type Action } from '../topology/action.ts';
 import { checkActions } from '../topology/check-action.ts';
+import { checkFieldNames, checkHighlight, checkUnits } from '../topology/check-names.ts';
 import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../topology/generations.ts';
 import { machinesOf } from '../topology/spec.ts';
 import {
   components,
   difficulties,
+  splitChange,
   type Addition,
   type Cause,
-  type Change,
   type Incident,
   type Link,
   type Restart,
@@ -120,10 +121,33 @@ export function findProblem(incident: Incident): string | undefined {
   if (problem !== undefined) return problem;
   for (const [at, cause] of causes.entries()) {
     const isFirst = causes.findIndex(({ id }) => id === cause.id) === at;
-    const own = firstUnmet([...causeRules(cause, hosts), [isFirst, '`id` is used twice']]);
+    const own =
+      firstUnmet([...causeRules(cause, hosts), [isFirst, '`id` is used twice']]) ??
+      checkCauseNames(cause, incident, hosts);
     if (own !== undefined) return `in cause ${at + 1}, ${own}`;
   }
-  return undefined;
+  const added = listOf(incident.additions).flatMap(({ inject = [], setup = [] }) => [
+    ...setup,
+    ...inject.map((change) => splitChange(change).run),
+  ]);
+  return checkUnits([...listOf(incident.setup), ...added], incident);
+}
+
+/** Call once the cause's shape is known to be valid. */
+function checkCauseNames(
+  cause: Cause,
+  incident: Incident,
+  hosts: readonly string[],
+): string | undefined {
+  const actions = [
+    ...cause.inject.map((change) => splitChange(change).run),
+    ...listOf(cause.restart?.run),
+    ...cause.wrongFixes.flatMap(({ run }) => run),
+    ...listOf(cause.otherFixes).flat(),
+  ];
+  const anyHost = cause.hosts ? [...hosts, '{host}'] : hosts;
+  const zones = topologyOf(incident).machines.map(({ zone }) => zone);
+  return checkUnits(actions, incident) ?? checkHighlight(cause.highlight, anyHost, zones);
 }
 
 function assumesRules(slugs: readonly string[]): Rule[] {
@@ -172,7 +196,10 @@ function causeRules(cause: Cause, hosts: readonly string[]): Rule[] {
       !listOf<Action>(cause.fix).some((action) => action && isFault(action)),
       '`fix` is shown as commands, so it can’t have a fault',
     ],
-    [listOf(inject).some(({ note }) => note), '`inject` needs a `note` for the timeline'],
+    [
+      listOf(inject).some((change) => splitChange(change).note),
+      '`inject` needs a `note` for the timeline',
+    ],
     ...listOf(evidence).flatMap((one) => textRules(one, ['run', 'shows', 'note'], 'evidence.')),
     [listOf(hints).length === 3 && hints.every(isText), '`hints` must be a list of three'],
     oneOf('impact.customers', impact?.customers, IMPACTS),
@@ -196,10 +223,13 @@ function causeRules(cause: Cause, hosts: readonly string[]): Rule[] {
   ];
 }
 
-function injectRules(inject: readonly Change[] | undefined, hosts: readonly string[]): Rule[] {
-  const actions = listOf(inject).map(({ run }) => run);
+function injectRules(inject: Addition['inject'], hosts: readonly string[]): Rule[] {
+  const changes = listOf(inject).map(splitChange);
+  const actions = changes.map(({ run }) => run);
+  const hasLooseNote = actions.some((action) => Object.hasOwn(Object(action), 'note'));
   return [
-    [actions.every(Boolean), 'each entry of `inject` needs a `run`'],
+    ...changes.map((change) => mistakeRule('inject', checkFieldNames(change, ['run', 'note']))),
+    [!hasLooseNote, 'in `inject`, a `note` goes beside its action: { run: action, note }'],
     actionsRule('inject', actions, hosts),
   ];
 }
@@ -242,7 +272,8 @@ function firstUnmet(rules: readonly Rule[]): string | undefined {
 
 /** A misspelled optional field, such as `shortcut`, would otherwise weaken the check unnoticed. */
 function knownFields(owner: object, fields: object): Rule[] {
-  return Object.keys(owner).map((key) => [key in fields, `\`${key}\` isn't a known field`]);
+  const mistake = checkFieldNames(owner, Object.keys(fields));
+  return [[mistake === undefined, mistake ?? '']];
 }
 
 function optionalLists<T>(owner: T, keys: readonly (keyof T & string)[]): Rule[] {

@@ -7,6 +7,7 @@ import { etcdTopology } from '../../labs/topology/spec.ts';
 const valid = findIncident('node-not-ready')!;
 const cause = valid.causes[0]!;
 const withCause = (change: object) => ({ causes: [{ ...cause, ...change }] });
+const stop = (unit: string) => ({ kind: 'stop', machine: 'worker-1', unit });
 
 test.each([
   [{ ticket: ' ' }, '`ticket` must be text'],
@@ -25,7 +26,15 @@ test.each([
   [withCause({ hints: ['one'] }), 'in cause 1, `hints` must be a list of three'],
   [withCause({ hosts: ['worker-9'] }), "`hosts` can't be 'worker-9'"],
   [withCause({ hosts: undefined }), '`{host}` is used, but there are no `hosts`'],
-  [withCause({ inject: ['kubectl delete ns x'] }), 'each entry of `inject` needs a `run`'],
+  [withCause({ inject: ['kubectl delete ns x'] }), '`inject` needs a `note`'],
+  [withCause({ inject: [{ note: 'A.' }] }), '{ run: action, note }'],
+  [withCause({ inject: [{ run: 'ls', notes: 'A.' }] }), 'did you mean `note`?'],
+  [
+    withCause({ inject: [...cause.inject, stop('kubelt')] }),
+    "in cause 1, there's no unit 'kubelt'",
+  ],
+  [{ setup: [stop('docker')] }, 'The units and static pods are kube-apiserver, etcd,'],
+  [withCause({ highlight: ['{host}/kublet'] }), "`highlight` can't have '{host}/kublet'"],
   [withCause({ fix: 'one line' }), '`fix` must be a list'],
   [withCause({ impact: undefined }), '`impact.customers` is missing'],
   [{ shortcut: [] }, "`shortcut` isn't a known field"],

@@ -2,6 +2,7 @@
  * The labs whose real results are recorded for tests/fidelity/real-cluster/, which replays them on
  * the simulator. A comparison has no verdict of its own, so it goes on after any failure.
  */
+import { splitChange } from '../../labs/incidents/incident.ts';
 import { findIncident } from '../../labs/incidents/index.ts';
 import { asLine, type Action } from '../../labs/topology/action.ts';
 import { deployShop, STOREFRONT_PORT, topologyOf } from '../../labs/incidents/shop.ts';
@@ -95,7 +96,7 @@ function ofIncident(id: string): Procedure {
   const filledIn = JSON.stringify(found).replaceAll('{host}', found.hosts?.[0] ?? '');
   const { evidence, fix, inject, pageAfterSeconds } = JSON.parse(filledIn) as typeof found;
   return compare(withSetup(topologyOf(incident), ...deployShop, ...(incident.setup ?? [])), [
-    ...inject.map(({ run }) => run),
+    ...inject.map((change) => splitChange(change).run),
     `sleep ${pageAfterSeconds ?? PAGE_AFTER_SECONDS}`,
     `curl -fs -m 5 -o /dev/null worker-1:${STOREFRONT_PORT}`,
     ...evidence.flatMap(({ run, shows }) => {

@@ -7,7 +7,7 @@ import {
   installDistraction,
   type Distraction,
 } from '../../incidents/distractions.ts';
-import type { Scenario } from '../../incidents/incident.ts';
+import { splitChange, type Scenario } from '../../incidents/incident.ts';
 import { deployShop } from '../../incidents/shop.ts';
 import { asLine } from '../../topology/action.ts';
 import type { Cluster } from '../../topology/cluster.ts';
@@ -166,7 +166,7 @@ export class IncidentRun {
   *#inject(between?: () => void): HostTask {
     const { inject, pageAfterSeconds = PAGE_AFTER_SECONDS } = this.scenario.cause;
     const { kernel } = this.#cluster;
-    for (const { run, note } of inject) {
+    for (const { run, note } of inject.map(splitChange)) {
       if (note !== undefined) this.#note({ atUs: kernel.nowUs, kind: 'cause', text: note });
       yield* playSetup(this.#cluster, [run], { timeoutUs: LINE_TIMEOUT_US, between });
     }

@@ -109,7 +109,7 @@ export const incident: Incident = {
             'etcd’s `hostPath` is changed to `/mnt/etcd` for a new ' +
             'disk. Nobody copies the data.',
         },
-        { run: 'sleep 40' },
+        'sleep 40',
         {
           run: restartApiServer,
           note:

@@ -130,7 +130,7 @@ export const incident: Incident = {
             'Configuration management rewrites `/etc/hosts` on the workers from an outdated ' +
             'inventory, in which `lb` is still `10.0.0.9`. Open connections keep working.',
         },
-        { run: 'sleep 30' },
+        'sleep 30',
         {
           run: onWorkers('systemctl restart kubelet'),
           note: 'The run ends by restarting the kubelets, which look the name up again.',

@@ -18,7 +18,7 @@ const etcdLog = (host: string): string =>
 
 function loseData(hosts: readonly string[], note: string): Change[] {
   const crash = (unit: string): Change[] =>
-    hosts.map((machine) => ({ run: { kind: 'kill', machine, unit, signal: 'SIGKILL' } }));
+    hosts.map((machine) => ({ kind: 'kill', machine, unit, signal: 'SIGKILL' }));
   return [
     { run: onEach(hosts.join(' '), 'rm -rf /var/lib/etcd/member'), note },
     ...crash('etcd'),

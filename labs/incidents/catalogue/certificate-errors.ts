@@ -145,7 +145,7 @@ export const incident: Incident = {
       title: 'Last month’s certificate renewal missed {host}',
       hosts: ['cp-2', 'cp-3'],
       inject: [
-        { run: { kind: 'jump-calendar', days: 340 } },
+        { kind: 'jump-calendar', days: 340 },
         {
           run: onEach('cp-1 $(echo {host} | tr 23 32)', RENEW),
           note: 'The certificates are renewed 25 days early, but `{host}` is overlooked.',

@@ -22,7 +22,7 @@ spec:
 `;
 
 const jobs: readonly Change[] = [
-  { run: 'sleep 15' },
+  'sleep 15',
   {
     run:
       'for job in 4171 4172 4173; do kubectl create namespace ci-$job && ' +

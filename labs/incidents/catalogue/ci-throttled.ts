@@ -87,7 +87,7 @@ export const incident: Incident = {
           run: `${inReports} set image deployment/pod-reporter controller=${IMAGE}:1.1`,
           note: '`pod-reporter` 1.1 is released. It adds the time of the update to each report.',
         },
-        { run: rolledOut },
+        rolledOut,
       ],
       impact: { customers: 'none', api: 'some' },
       intermittent: ['api'],

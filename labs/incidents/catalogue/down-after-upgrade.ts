@@ -59,12 +59,12 @@ export const incident: Incident = {
             `The automation removes the obsolete \`${OLD_LABEL}\` ` +
             `label. Running pods aren’t affected.`,
         },
-        { run: 'sleep 30' },
+        'sleep 30',
         {
           run: 'kubectl drain cp-1 --ignore-daemonsets',
           note: 'It drains `cp-1`, which evicts both CoreDNS pods.',
         },
-        { run: 'sleep 30' },
+        'sleep 30',
         {
           run: 'kubectl uncordon cp-1',
           note: 'It uncordons `cp-1`, sees that every node is `Ready`, and reports success.',

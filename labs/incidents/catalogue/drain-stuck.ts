@@ -84,7 +84,7 @@ export const incident: Incident = {
           run: 'kubectl create poddisruptionbudget shop --selector=app=shop --min-available=2',
           note: 'The shop team adds a budget with `minAvailable: 2`. `shop` has two replicas.',
         },
-        { run: 'sleep 10' },
+        'sleep 10',
         {
           run: `! ${drain} --timeout=30s`,
           note: 'The patch job cordons `worker-2`, and retries an eviction until it times out.',

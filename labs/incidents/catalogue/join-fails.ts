@@ -95,7 +95,7 @@ export const incident: Incident = {
         removedProperly,
         { run: writeConfig(), note: 'A token and a certificate key are created for the job.' },
         { run: { kind: 'jump-calendar', days: 2 }, note: 'The job waits two days for approval.' },
-        { run: 'sleep 10' },
+        'sleep 10',
         runJoin,
       ],
       pageAfterSeconds: 10,

@@ -52,7 +52,7 @@ export const incident: Incident = {
             'The `PodSecurityPolicy` admission plugin is enabled, following an old security ' +
             'checklist. The API server no longer starts.',
         },
-        { run: 'sleep 60' },
+        'sleep 60',
         {
           run: `ssh cp-1 'crictl stop $(crictl ps -q --name coredns)'`,
           note: 'A responder suspects DNS, and restarts both CoreDNS containers.',
@@ -115,12 +115,12 @@ export const incident: Incident = {
           run: editApiServer('s/^    - --secure-port.*/    - --insecure-port=0\\n&/'),
           note: 'An old hardening script adds `--insecure-port=0` to the API server’s manifest.',
         },
-        { run: 'sleep 60' },
+        'sleep 60',
         {
           run: { kind: 'reboot', machine: 'cp-1' },
           note: 'The API is down, so someone reboots `cp-1`. That also restarts CoreDNS.',
         },
-        { run: 'sleep 60' },
+        'sleep 60',
         {
           run: editApiServer('/--insecure-port/d'),
           note: 'They find the bad flag and remove it, but no new API server starts.',

@@ -65,7 +65,7 @@ export const incident: Incident = {
             'A certificate operator puts its finalizer on Secret `shop-tls` in `preview`. The ' +
             'operator is later uninstalled.',
         },
-        { run: 'sleep 20' },
+        'sleep 20',
         {
           run: 'kubectl delete namespace preview --wait=false',
           note: 'The pipeline deletes the namespace.',

@@ -46,7 +46,7 @@ export const incident: Incident = {
             `${patchPodSpec('shop', '{priorityClassName: production}')} && ${rolledOut}`,
           note: '`shop` gets the PriorityClass `production`.',
         },
-        { run: 'sleep 30' },
+        'sleep 30',
         {
           run: 'kubectl delete priorityclass production',
           note: 'Uninstalling an old chart deletes the class. Running pods aren’t affected.',
@@ -177,7 +177,7 @@ export const incident: Incident = {
           run: `${setSecurityContext('{capabilities: {add: [SYS_PTRACE]}}')} && ${rolledOut}`,
           note: '`shop` gets the `SYS_PTRACE` capability for a debugging session, and keeps it.',
         },
-        { run: 'sleep 30' },
+        'sleep 30',
         {
           run: `kubectl label namespace default ${ENFORCE}=baseline`,
           note:

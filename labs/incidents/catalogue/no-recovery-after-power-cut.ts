@@ -20,7 +20,7 @@ const WEBHOOK = '-n policy deployment/policy-webhook';
 
 const switchWorkers = (kind: 'power-off' | 'power-on', note: string): Change[] => [
   { run: { kind, machine: 'worker-1' }, note },
-  { run: { kind, machine: 'worker-2' } },
+  { kind, machine: 'worker-2' },
 ];
 
 export const incident: Incident = {
@@ -46,9 +46,9 @@ export const incident: Incident = {
             'After an audit, the policy webhook’s own namespace is no longer excluded. ' +
             'Everything keeps working, because the webhook is running.',
         },
-        { run: 'sleep 30' },
+        'sleep 30',
         ...switchWorkers('power-off', 'Both workers lose power, and with them both webhook pods.'),
-        { run: 'sleep 355' },
+        'sleep 355',
         {
           run: 'sleep 45',
           note:

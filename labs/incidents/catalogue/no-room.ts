@@ -97,7 +97,7 @@ export const incident: Incident = {
           run: `kubectl create -f - <<'END'\n${stockSync}END`,
           note: 'CronJob `stock-sync` is deployed. It retries an unreachable supplier forever.',
         },
-        { run: 'sleep 150' },
+        'sleep 150',
         {
           run: 'kubectl scale deployment shop --replicas=3',
           note: '`shop` is scaled to three replicas. Jobs have already reserved the spare CPU.',

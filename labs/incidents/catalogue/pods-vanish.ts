@@ -78,7 +78,7 @@ export const incident: Incident = {
           run: 'kubectl create priorityclass batch --value=100 --description="Low priority work"',
           note: 'PriorityClass `batch` is created with a value of 100, which is meant to be low.',
         },
-        { run: 'sleep 20' },
+        'sleep 20',
         {
           run: `kubectl create -f - <<'END'\n${report}END`,
           note: 'The analytics team starts two `report` pods in that class, at 1600m of CPU each.',

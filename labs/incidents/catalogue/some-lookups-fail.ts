@@ -72,7 +72,7 @@ export const incident: Incident = {
             '`{host}` gets a kubelet configuration meant for another cluster. Its pods keep ' +
             'working.',
         },
-        { run: 'sleep 30' },
+        'sleep 30',
         { run: RESTART_WORKLOADS, note: 'A routine release replaces the shop’s pods.' },
       ],
       pageAfterSeconds: 60,

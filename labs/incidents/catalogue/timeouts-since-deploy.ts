@@ -15,12 +15,12 @@ function edit(object: string, script: string): string {
 }
 
 const releaseAndRollback: readonly Change[] = [
-  { run: 'sleep 45' },
+  'sleep 45',
   {
     run: `kubectl set image deployment/shop nginx=nginx:1.29 && ${AWAIT_SHOP}`,
     note: 'The shop team deploys a release. The new pods have new IP addresses.',
   },
-  { run: 'sleep 30' },
+  'sleep 30',
   {
     run: `kubectl rollout undo deployment/shop && ${AWAIT_SHOP}`,
     note: 'They roll back, which replaces the pods again.',

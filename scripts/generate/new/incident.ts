@@ -53,7 +53,7 @@ export const incident: Incident = {
       // The post-mortem's timeline, as actions. Readers see the notes only in the debrief.
       inject: [
         { run: 'kubectl delete configmap checkout', note: 'A cleanup deletes the ConfigMap.' },
-        { run: 'sleep 30' },
+        'sleep 30',
         { run: 'kubectl delete pods -l app=checkout', note: 'The `checkout` pods are replaced.' },
       ],
       // Which of the live requests fail: 'none', 'some' or 'all'.
