@@ -93,6 +93,18 @@ describe('in a step', () => {
     expect((await tryVariants(labWith(step))).problems).toEqual([]);
   });
 
+  test('the manual’s example of each kind makes a check', () => {
+    const table = /^### Kinds of check$(.*?)^### /ms.exec(
+      readFileSync('docs/steps.md', 'utf8'),
+    )![1]!;
+    const calls = [...table.matchAll(/\| `(\w+\(.*\))` /g)].map(([, call]) => call!);
+    expect(calls).toHaveLength(9);
+    for (const call of calls) {
+      const check = runInNewContext(call, { ...course }) as object;
+      expect('judge' in check || 'judgeRun' in check, call).toBe(true);
+    }
+  });
+
   test('its author is told which facts are false, and what was found', async () => {
     const task = asserting(
       course.some('node', { name: 'worker-1', isReady: false }),
@@ -133,7 +145,23 @@ describe('in a step', () => {
   test('a misspelled view, or host in a start, is named', () => {
     const step = { id: 'a', title: 'A', done: 'b.', tasks: [taskOf('c', isMarked)] };
     expect(() => labWith({ ...step, view: 'workload' as never })).toThrow('`view` must be one of');
-    expect(findFault(labWith({ ...step, starts: [course.off('worker1')] }))).toContain("'worker1'");
+    expect(findFault(labWith({ ...step, starts: [course.off('worker1')] }))).toContain(
+      "In the `starts` of the step 'a', there's no host 'worker1'.",
+    );
+    const starts = [course.stopped('worker-1', 'kublet')];
+    expect(findFault(labWith({ ...step, starts }))).toContain("there's no unit 'kublet'");
+  });
+
+  test('a lab can name a unit that it adds, a container’s program, and all that is drawn', () => {
+    const task = taskOf(
+      'a',
+      isMarked,
+      { machine: 'cp-1', path: '/etc/systemd/system/backup.service', text: '[Service]' },
+      { kind: 'start', machine: 'cp-1', unit: 'backup' },
+      { kind: 'kill', machine: 'worker-1', unit: 'nginx', signal: 'SIGKILL' },
+    );
+    const highlight = ['lb', 'etcd', 'cp-1/etcd', 'Website/default/hello', 'operator.ts'];
+    expect(findFault(labOf({ ...task, highlight }))).toBe('');
   });
 
   test('Solve passes it without repeating an action', async () => {
@@ -165,6 +193,16 @@ describe('in a step', () => {
       taskOf('a', isMarked, { machine: 'cp-7', command: 'ls' }),
       "In the solution of the step 'repair', there's no host",
     ],
+    [
+      taskOf('a', isMarked, { kind: 'stop', machine: 'cp-1', unit: 'apiserver' }),
+      "there's no unit 'apiserver' (did you mean `kube-apiserver`?). The units and static pods are",
+    ],
+    [
+      taskOf('a', isMarked, { kind: 'kill', machine: 'cp-1', unit: 'etdc', signal: 'SIGKILL' }),
+      'did you mean `etcd`?',
+    ],
+    [{ ...taskOf('a', isMarked), highlight: ['deployment/shop'] }, "can't have 'deployment/shop'"],
+    [{ ...taskOf('a', isMarked), highlight: ['cp-2/etcd'] }, 'Use a host (workstation, lb, cp-1,'],
     [taskOf('a', { ...isMarked, machine: 'cp-1' } as never), 'a host goes with its command'],
     [taskOf('a', course.some('node', {}) as never), 'a fact has to be in a list'],
     [asserting(course.none('nodes' as never, {} as never)), "there's no subject 'nodes'"],
@@ -180,6 +218,7 @@ describe('in a step', () => {
     [taskOf('a', (() => undefined) as never), 'Wrap it in goal(…)'],
     [taskOf('a', isMarked, 5 as never), "In the task 'a' of 'repair', 5 isn't an action"],
     [{ ...taskOf('a', isMarked), waitSecs: 5 }, "`waitSecs` isn't a known field"],
+    [{ ...taskOf('a', isMarked), comand: 'ls' }, '(did you mean `command`?). The fields are id,'],
     [{ ...taskOf('a', isMarked), hint: '' }, '`hint` is missing'],
   ])('a malformed task is refused: %#', (task, message) => {
     expect(() => labOf(task)).toThrow(message);
@@ -210,6 +249,8 @@ describe('in a demo', () => {
 
   test.each([
     [{ setup: [{ kind: 'poweroff', machine: 'cp-1' }] }, "there's no fault 'poweroff'"],
+    [{ setup: [{ kind: 'stop', machine: 'cp-1', unit: 'etdc' }] }, "there's no unit 'etdc'"],
+    [{ phases: [{ run: 'true', text: 'A.' }] }, "a phase can't have `run`"],
     [{ setup: ['kubectl aply'] }, '`kubectl aply` exited with code 1'],
     [{ phases: [{ asserts: [course.some('node', { ready: true } as never)] }] }, 'no `ready`'],
   ])('a mistake is named: %#', async (change, message) => {
@@ -220,7 +261,7 @@ describe('in a demo', () => {
 describe('in an incident', () => {
   const cause = {
     ...template.causes[0]!,
-    inject: CORDON.map((run) => ({ run, note: 'Someone cordons a node.' })),
+    inject: [CORDON[0]!, { run: CORDON[1]!, note: 'Someone cordons a node.' }, 'sleep 5'],
     fix: ['kubectl uncordon worker-1', MARK],
     wrongFixes: [],
     hosts: ['worker-1'],
