@@ -7,15 +7,14 @@ import type { Story } from '../observers/inside/inside-shape.ts';
 import type { Scene } from '../observers/scene-shape.ts';
 import type { StateReader } from '../observers/state/index.ts';
 import { EXAMPLE_LAB, playExamples } from './inside-examples.ts';
+import { MomentRecorder } from './key-moment/recorder.ts';
 import { openSession } from './open-session.ts';
 import { parts } from './parts.ts';
 import { playTask } from './player/play-task.ts';
-import { findKeyTask } from './protocol/key-task.ts';
 import { createPatch } from './protocol/scene-patch.ts';
 import type { StepScene } from './protocol/step-scene.ts';
 import type { Session } from './session.ts';
 import { playUpTo } from './steps/play-step.ts';
-import { MomentRecorder } from './steps/task-moments.ts';
 
 export { playFigure } from './demo/figure.ts';
 
@@ -42,9 +41,8 @@ export async function scenesOf(
   const scenes = new Map<string, StepScene>();
   const recorder = new MomentRecorder(session, readScene);
   for (const step of lesson.words.steps) {
-    const { id, isUnguided, tasks } = step;
-    const moments = recorder.play(step);
-    const key = isUnguided ? undefined : moments[findKeyTask(tasks ?? [])];
+    const { id, tasks } = step;
+    const key = recorder.play(step);
     const solved = tasks && takeOutputs(session);
     const watched = await recordWatch(lesson, step);
     const outputs = solved?.map(([line, text]) => [line, watched.get(line) ?? text] as const);

@@ -1,8 +1,7 @@
 /* Shows a step's key moment as the lab does, and puts the diagram back afterwards. */
 import { batch } from '@preact/signals';
-import { keyViewOf } from '../../labs/host/protocol/key-task.ts';
+import { keyInsideOf, keyViewOf } from '../../labs/host/protocol/key-task.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
-import { isDiagramView } from '../diagram/diagram-state.ts';
 import { keyMomentOf, showKeyMoment } from '../lab/session/key-view.ts';
 import type { LabSession } from '../lab/session/lab-session.ts';
 import { until } from './until.ts';
@@ -11,7 +10,7 @@ const REPLY_LIMIT_MS = 3_000;
 
 /** The Inside views and the API server's stages can only show the present. */
 export function canLookBack(step: StepText): boolean {
-  return !step.showsApiStages && isDiagramView(keyViewOf(step));
+  return !step.showsApiStages && !keyInsideOf(step);
 }
 
 export class KeyPicture {
@@ -26,7 +25,7 @@ export class KeyPicture {
   /**
    * Showing it again does nothing, so that a resize doesn't undo the presenter's own choice.
    *
-   * @param endUs When the key task's solution ended. Its check can pass before its effect shows.
+   * @param endUs When the room saw the key task's result. The picture mustn't be older than that.
    */
   async show(step: StepText, endUs: number, onShown: () => void): Promise<void> {
     if (step === this.#step) return;

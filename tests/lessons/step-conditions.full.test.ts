@@ -1,11 +1,11 @@
 // The facts that a step asserts give its key moment, at whatever pace the reader works.
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
+import { addKeyMoments } from '../../labs/host/key-moment/index.ts';
 import type { Fault, StepResult } from '../../labs/host/protocol/protocol.ts';
 import { openObserved } from '../../labs/host/scene.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { playStep } from '../../labs/host/steps/play-step.ts';
-import { addPointTimes } from '../../labs/host/steps/point-times.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import { solutionOf } from '../../labs/lessons/kit/checklists/steps.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
@@ -90,9 +90,9 @@ async function openAt(lesson: Lesson, id: string) {
   session.afterFault = () => log.noteFault();
   playStep(session, id);
   const readPoint = () =>
-    addPointTimes(lesson, session.checkSteps({ hasTimes: true }), log).find(
+    addKeyMoments(session, session.checkSteps({ hasTimes: true }), log).find(
       (result) => result.id === id,
-    )!.point;
+    )!.keyMoment;
   return { log, readPoint, readScene, session };
 }
 
@@ -121,16 +121,16 @@ async function expectKeyMoment({ id, lab, lesson, step }: Case, pauseUs: number)
   const startUs = session.nowUs;
   work(session, step, pauseUs);
   const read = () =>
-    addPointTimes(lesson, session.checkSteps({ hasTimes: true }), log).find(
+    addKeyMoments(session, session.checkSteps({ hasTimes: true }), log).find(
       (one) => one.id === id,
     )!;
   const atPass = read();
   expect(atPass.state).toBe('passed');
   if (UNDONE.includes(`${lab}/${id}`)) {
-    expect(atPass.point).toEqual({ atUs: expect.any(Number), isShownNow: false });
+    expect(atPass.keyMoment).toEqual({ atUs: expect.any(Number), isShownNow: false });
   }
   session.runTo(session.nowUs + (PASSED_EARLY.includes(`${lab}/${id}`) ? 30 : 5) * SECOND);
-  const { atUs = -1 } = read().point!;
+  const { atUs = -1 } = read().keyMoment!;
   expect(atUs).toBeGreaterThan(startUs);
   // The moment is the event itself, and not the command that noticed it.
   const clearest = [...step.asserts!, ...(step.clearestWith ?? [])];
@@ -162,8 +162,8 @@ test('a request that no node could hold isn’t the stuck rollout', async () => 
   perform(session, [request, 'sleep 10']);
   const correctedUs = session.nowUs;
   perform(session, [`${request}m`, 'sleep 10', 'kubectl get pods']);
-  const results = addPointTimes(lesson, session.checkSteps({ hasTimes: true }), log);
-  expect(results.find(({ id }) => id === 'fit')!.point!.atUs).toBeGreaterThan(correctedUs);
+  const results = addKeyMoments(session, session.checkSteps({ hasTimes: true }), log);
+  expect(results.find(({ id }) => id === 'fit')!.keyMoment!.atUs).toBeGreaterThan(correctedUs);
 });
 
 test('a reader who is ahead of the failover gets the moment when it was over', async () => {
@@ -172,12 +172,14 @@ test('a reader who is ahead of the failover gets the moment when it was over', a
   // The load balancer's next connection goes to cp-3, so the request succeeds at once.
   const faults = ['cp-1', 'cp-2'].map((machine) => ({ kind: 'power-off' as const, machine }));
   perform(session, [...faults, 'kubectl scale deployment shop --replicas=3', 'sleep 30']);
-  const [{ point, tasksDoneUs }] = addPointTimes(
-    lesson,
+  const [{ keyMoment, tasksDoneUs }] = addKeyMoments(
+    session,
     session.checkSteps({ hasTimes: true }),
     log,
   ) as [StepResult];
-  const levels = [tasksDoneUs![1]!, point!.atUs!].map((us) => log.sceneAt(us).health!.api!.level);
+  const levels = [tasksDoneUs![1]!, keyMoment!.atUs!].map(
+    (us) => log.sceneAt(us).health!.api!.level,
+  );
   expect(levels).toEqual(['partial', 'up']);
 });
 
@@ -193,10 +195,10 @@ test.each([
   expect(session.checkSteps({ hasTimes: true })[0]!.tasksDoneUs).toHaveLength(2);
   expect.soft(say(log.latest)).toContain(`still sends requests to cp-1 and ${second}.`);
   perform(session, ['sleep 40']);
-  const [{ point }] = addPointTimes(lesson, session.checkSteps({ hasTimes: true }), log) as [
+  const [{ keyMoment }] = addKeyMoments(session, session.checkSteps({ hasTimes: true }), log) as [
     StepResult,
   ];
-  const scene = log.sceneAt(point!.atUs!);
+  const scene = log.sceneAt(keyMoment!.atUs!);
   expect(say(scene)).toMatch(/^The API still works without/);
   expect(scene.cluster!.workloads.find(({ name }) => name === 'shop')!.ready).toBe(3);
 });

@@ -56,7 +56,6 @@ export interface PastReply {
 export interface KeepInsideRequest {
   readonly type: 'keep-inside';
   readonly step: string;
-  readonly view: InsideName;
 }
 
 /** An Inside view at a step's key moment. A later one for the same step replaces it. */

@@ -1,5 +1,6 @@
 /* What a step declares about its key moment. The lab, the article and Present all read it here. */
-import type { ChecklistTask, StepText } from '../../lessons/kit/definition/steps.ts';
+import type { ChecklistTask, InsideName, StepText } from '../../lessons/kit/definition/steps.ts';
+import type { InsideQuery } from '../../observers/inside/inside-shape.ts';
 
 type TaskMarks = Pick<
   ChecklistTask,
@@ -28,4 +29,17 @@ export function findAnsweringTask(tasks: readonly TaskMarks[]): number {
 /** The view that shows a step's point. */
 export function keyViewOf({ keyView, view }: StepText): NonNullable<StepText['view']> {
   return keyView ?? view ?? 'architecture';
+}
+
+/** The key view, if it's on the Inside tab. The history can't show those afterward. */
+export function keyInsideOf(step: StepText): InsideName | undefined {
+  const view = keyViewOf(step);
+  return view === 'architecture' || view === 'workloads' || view === 'network' ? undefined : view;
+}
+
+/** The story that the key view tells. The API server's view has none, and draws the scene. */
+export function keyStoryOf(step: StepText): InsideQuery | undefined {
+  const view = keyInsideOf(step);
+  if (view === undefined || view === 'apiserver') return undefined;
+  return { view, hasServices: !step.hides?.includes('kube-proxy') };
 }

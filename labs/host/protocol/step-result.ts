@@ -13,10 +13,10 @@ export interface StepResult {
   /** When each task was done in this run. Absent if none was. */
   readonly tasksDoneUs?: readonly number[];
   /**
-   * For a step whose point asserts facts, once one of its tasks is done. `atUs` is when they came
-   * to hold, and is absent if they never did.
+   * When this run showed the step's point: see ../key-moment/. A point that asserts facts has it
+   * from the first tick on, with `isShownNow`, and without `atUs` if the facts never held.
    */
-  readonly point?: { readonly atUs?: number; readonly isShownNow: boolean };
+  readonly keyMoment?: { readonly atUs?: number; readonly isShownNow?: boolean };
   /** Set if the checklist's current task only needs time to pass. */
   readonly isWaiting?: true;
   /** Set if the cluster isn't in the state that the step needs. */

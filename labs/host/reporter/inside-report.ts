@@ -1,17 +1,18 @@
 import type { Kernel } from '../../cluster/kernel/index.ts';
+import type { StepText } from '../../lessons/kit/definition/steps.ts';
 import { tellStory } from '../../observers/inside/index.ts';
 import type { InsideQuery, Story } from '../../observers/inside/inside-shape.ts';
-import type { KeepInsideRequest } from '../protocol/history.ts';
+import { InsideKeeper } from '../key-moment/inside-keeper.ts';
+import { keyInsideOf } from '../protocol/key-task.ts';
 import type { Input, LabReply } from '../protocol/protocol.ts';
 import type { Session } from '../session.ts';
-import { KeyMomentReport } from './key-moment-report.ts';
 import type { Reporter } from './reporter.ts';
 
 const REPORT_MS = 250;
 
 /** Sends the page the story of its open Inside view whenever that changes. */
 export class InsideReport {
-  keyMoment: KeyMomentReport | undefined;
+  keeper: InsideKeeper | undefined;
   readonly #kernel: Kernel;
   readonly #reporter: Reporter;
   readonly #now: () => number;
@@ -32,7 +33,7 @@ export class InsideReport {
     this.#now = now;
     this.#reply = reply;
     reporter.extras.push((isPaused) => {
-      this.keyMoment?.report();
+      this.keeper?.report();
       // Reports stop soon after a pause, so the last change mustn't be throttled away.
       const pauseMs = isPaused ? 0 : Math.max(REPORT_MS, reporter.state?.pauseMs ?? 0);
       if (now() - this.#readMs >= pauseMs) this.#send();
@@ -46,25 +47,25 @@ export class InsideReport {
     if (!this.#kernel.isStalled) this.#send();
   }
 
-  keep(session: Session, request: KeepInsideRequest): void {
-    if (!session.lesson.words.steps.some(({ id }) => id === request.step)) return;
-    this.keyMoment = this.#follow(session, request);
+  keep(session: Session, id: string): void {
+    const step = session.lesson.words.steps.find((known) => known.id === id);
+    if (step && keyInsideOf(step)) this.keeper = this.#createKeeper(session, step);
   }
 
   /** Returns a function to call before each replayed command or fault, and at the replay's end. */
-  keepReplayed(session: Session, requests: readonly KeepInsideRequest[]): (input?: Input) => void {
-    const reports = requests.map((request) => this.#follow(session, request));
+  keepReplayed(session: Session, steps: readonly StepText[]): (input?: Input) => void {
+    const keepers = steps.map((step) => this.#createKeeper(session, step));
     return (input) => {
       // With one view for all the steps, the lesson checks its tasks only once.
-      const { view } = session.repairContextOf(requests[0]!.step);
-      for (const report of reports) report.noteReplayed(view, input);
+      const { view } = session;
+      for (const keeper of keepers) keeper.noteAction(input, view);
     };
   }
 
-  #follow(session: Session, request: KeepInsideRequest): KeyMomentReport {
+  #createKeeper(session: Session, step: StepText): InsideKeeper {
     const tell = (query: InsideQuery): Story => this.#tell(query);
     const context = { session, reporter: this.#reporter, reply: this.#reply, tell };
-    return new KeyMomentReport(context, request);
+    return new InsideKeeper(context, step);
   }
 
   #send(): void {

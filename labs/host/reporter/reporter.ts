@@ -2,12 +2,12 @@ import { findLoadedModule, SECOND } from '../../cluster/kernel/index.ts';
 import type { CommandRecord } from '../../lessons/kit/definition/lesson.ts';
 import { HistoryLog } from '../../observers/history/index.ts';
 import { observeScenes, type SceneReader } from '../../observers/history/whole-scene.ts';
+import { addKeyMoments } from '../key-moment/index.ts';
 import type { Pacer } from '../server/pacer.ts';
 import { hostsKey } from '../protocol/scene.ts';
 import type { Input, LabReply, Scene, StepResult } from '../protocol/protocol.ts';
 import type { FollowRequest } from '../protocol/shells.ts';
 import type { Session } from '../session.ts';
-import { addPointTimes } from '../steps/point-times.ts';
 import { Activity } from './activity.ts';
 import { HistoryReport } from './history-report.ts';
 import { firstInputOf } from './entered-line.ts';
@@ -122,7 +122,7 @@ export class Reporter {
   reportSteps(): void {
     const checked = this.#session.checkSteps({ hasTimes: true });
     const { history } = this;
-    const steps = history ? addPointTimes(this.#session.lesson, checked, history) : checked;
+    const steps = history ? addKeyMoments(this.#session, checked, history) : checked;
     this.steps = steps;
     this.#sendIfChanged('steps', JSON.stringify(steps), { type: 'steps', steps });
   }

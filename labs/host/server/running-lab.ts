@@ -17,8 +17,7 @@ import type {
   WhyQuery,
 } from '../protocol/protocol.ts';
 import type { FileRequest } from '../protocol/files.ts';
-import type { KeepInsideRequest } from '../protocol/history.ts';
-import { keyViewOf } from '../protocol/key-task.ts';
+import { keyInsideOf } from '../protocol/key-task.ts';
 import type { LogRequest } from '../protocol/logs.ts';
 import { replayTask } from '../replay.ts';
 import type { Reporter } from '../reporter/reporter.ts';
@@ -195,7 +194,7 @@ export class RunningLab {
         (yield* this.#loadInside()).ask(request.query);
         break;
       case 'keep-inside':
-        (yield* this.#loadInside()).keep(session, request);
+        (yield* this.#loadInside()).keep(session, request.step);
         break;
       case 'why':
         yield* this.#answerWhy(request.query);
@@ -271,7 +270,7 @@ export class RunningLab {
     this.#trace?.noteInput(input);
     if (!startsWork(input)) return;
     reply({ type: 'recorded', ...session.peekRecorded() });
-    this.#inside?.keyMoment?.noteAction(input);
+    this.#inside?.keeper?.noteAction(input);
   }
 
   /** Restores a saved lab by replaying it, or the next part of it, and reports progress. */
@@ -279,7 +278,8 @@ export class RunningLab {
     const { reply, reporter, session } = this.#context;
     reply({ type: 'boot', state: 'replaying' });
     const ofSetups = findSetupInputs([...session.record, ...replay.record]);
-    const kept = replay.record.some(({ input }) => startsWork(input)) ? listKeyViews(session) : [];
+    const hasWork = replay.record.some(({ input }) => startsWork(input));
+    const kept = hasWork ? session.lesson.words.steps.filter(keyInsideOf) : [];
     const keep = kept[0] && (yield* this.#loadInside()).keepReplayed(session, kept);
     session.beforeInput = (input) => {
       reporter.sendReplayProgress(replay.endUs);
@@ -371,13 +371,4 @@ function startsWork(input: Input): boolean {
   return input.type === 'type'
     ? /[\r\n\t]/.test(input.text)
     : input.type === 'fault' || input.type === 'write-file';
-}
-
-/** The steps whose key moment is in an Inside view, which the history can't show afterward. */
-function listKeyViews({ lesson }: Session): KeepInsideRequest[] {
-  return lesson.words.steps.flatMap((step): KeepInsideRequest[] => {
-    const view = keyViewOf(step);
-    const isDiagram = view === 'architecture' || view === 'workloads' || view === 'network';
-    return isDiagram ? [] : [{ type: 'keep-inside', step: step.id, view }];
-  });
 }

@@ -1,6 +1,5 @@
 import { effect, untracked } from '@preact/signals';
-import { keyViewOf } from '../../../labs/host/protocol/key-task.ts';
-import { isDiagramView } from '../../diagram/diagram-state.ts';
+import { keyInsideOf } from '../../../labs/host/protocol/key-task.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { isPresenting } from '../../ui/presenting.ts';
 import { frame } from '../frame/frame.ts';
@@ -9,9 +8,8 @@ import { frame } from '../frame/frame.ts';
 function keepKeyMoments(session: LabSession): void {
   effect(() => {
     const step = session.words.steps.find(({ id }) => id === session.shownStep.value);
-    const view = step && keyViewOf(step);
-    if (!step || !view || isDiagramView(view) || !session.isLive.value) return;
-    untracked(() => session.ask({ type: 'keep-inside', step: step.id, view }));
+    if (!step || !keyInsideOf(step) || !session.isLive.value) return;
+    untracked(() => session.ask({ type: 'keep-inside', step: step.id }));
   });
 }
 

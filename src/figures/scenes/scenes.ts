@@ -1,7 +1,7 @@
 import type { FigureRecording } from '../../../labs/host/protocol/figure.ts';
 import type { Scene, Story } from '../../../labs/host/protocol/protocol.ts';
 import { applyPatch } from '../../../labs/host/protocol/scene-patch.ts';
-import type { StepScene, TaskMoment } from '../../../labs/host/protocol/step-scene.ts';
+import type { StepScene, RecordedMoment } from '../../../labs/host/protocol/step-scene.ts';
 import { isDevServer } from '../../curriculum/once-per-build.ts';
 import { cacheHashOf, cacheScenes, readScenes } from './scene-cache.ts';
 import type { Scenes } from './scene-file.ts';
@@ -26,7 +26,7 @@ export async function sceneAfter(lesson: string, step: string): Promise<StepScen
 }
 
 /** The end of a step's key task. For a step that has none, it's the step's end, with no history. */
-export async function keyMomentOf(lesson: string, step: string): Promise<TaskMoment> {
+export async function keyMomentOf(lesson: string, step: string): Promise<RecordedMoment> {
   const { keyMoment, outputs: _outputs, ...scene } = await loadStep(lesson, step);
   if (!keyMoment) return { scene, entries: [], inputs: [] };
   return { ...keyMoment, scene: applyPatch(scene, keyMoment.scene) as Scene };

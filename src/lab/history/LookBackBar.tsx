@@ -38,8 +38,8 @@ export default function LookBackBar({ atUs, marks, rewinder, session }: Props) {
     return () => stage?.removeAttribute('data-earlier');
   }, [tag]);
   const { shownStep, steps } = session;
-  const { point } = steps.value.find(({ id }) => id === shownStep.value) ?? {};
-  const isKeyMoment = point?.atUs === atUs || session.history.pastInside.value !== undefined;
+  const { keyMoment } = steps.value.find(({ id }) => id === shownStep.value) ?? {};
+  const isKeyMoment = keyMoment?.atUs === atUs || session.history.pastInside.value !== undefined;
   const time = formatSeconds(atUs);
   const rewind = (): void => {
     // The strips go with their run, and the clock's menu has Cancel and the previous runs.

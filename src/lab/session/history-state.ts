@@ -9,7 +9,7 @@ import type {
 import type { RecordedInput, Scene } from '../../../labs/host/protocol/protocol.ts';
 import { isDiagramView } from '../../diagram/diagram-state.ts';
 import type { LabState } from './lab-state.ts';
-import { findStepStart } from './step-times.ts';
+import { findStepStart } from './step-start.ts';
 
 /** What has happened in this run, and the moment that the reader is looking back at. */
 export class HistoryState {

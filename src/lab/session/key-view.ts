@@ -4,7 +4,6 @@ import { keyViewOf } from '../../../labs/host/protocol/key-task.ts';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { isDiagramView } from '../../diagram/diagram-state.ts';
 import type { LabSession } from './lab-session.ts';
-import { findKeyMoment } from './step-times.ts';
 
 /** How long the present stays on screen after a step that has undone its point. */
 const GLANCE_MS = 1_500;
@@ -26,13 +25,12 @@ export function showKeyView(session: LabSession, { id, keyView }: StepText): voi
 
 /** The moment that a step's explanation is about, if this run had it. */
 export function keyMomentOf(session: LabSession, step: StepText): KeyMoment | undefined {
-  const { history, isLive, recordStore, steps } = session;
+  const { history, isLive, steps } = session;
   if (!isLive.value || !history.canLookBack.value) return undefined;
   const result = steps.value.find(({ id }) => id === step.id);
   const latest = history.keptInside.value[step.id];
   const kept = latest && result?.tasksDoneUs?.includes(latest.doneUs) ? latest : undefined;
-  const inputs = recordStore?.inputs.value ?? [];
-  const atUs = kept?.scene.atUs ?? findKeyMoment(step, result, inputs);
+  const atUs = kept?.scene.atUs ?? result?.keyMoment?.atUs;
   return atUs !== undefined && atUs >= history.startUs.value ? { atUs, kept } : undefined;
 }
 
@@ -49,8 +47,8 @@ export function showKeyMoment(
 /** If the present no longer shows the step's point, looks back at the moment that did. */
 export function showPastPoint(session: LabSession, step: StepText): void {
   const { diagram, history, shownStep, steps, why } = session;
-  const { point } = steps.peek().find(({ id }) => id === step.id) ?? {};
-  if (!point || point.isShownNow || shownStep.peek() !== step.id) return;
+  const { keyMoment } = steps.peek().find(({ id }) => id === step.id) ?? {};
+  if (keyMoment?.isShownNow !== false || shownStep.peek() !== step.id) return;
   const isOnDiagram = isDiagramView(diagram.tab.peek());
   const isElsewhere = (diagram.isTabChosen && !isOnDiagram) || why.query.peek() !== undefined;
   const moment = keyMomentOf(session, step);
@@ -73,7 +71,7 @@ export function followPoint(session: LabSession, step: StepText): void {
     onFault.delete(stop);
   };
   const check = (): boolean => {
-    if (steps.peek().find(({ id }) => id === step.id)?.point?.isShownNow) return false;
+    if (steps.peek().find(({ id }) => id === step.id)?.keyMoment?.isShownNow) return false;
     stop();
     showPastPoint(session, step);
     return true;

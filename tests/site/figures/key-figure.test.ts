@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest';
-import type { RecordedInput, StepResult } from '../../../labs/host/protocol/protocol.ts';
 import { applyPatch, createPatch } from '../../../labs/host/protocol/scene-patch.ts';
 import { followEvents } from '../../../labs/observers/history/events/index.ts';
 import { renderKeyFigure } from '../../../src/chapter/article/figure/render-figure.ts';
 import { loadLessonText } from '../../../src/curriculum/load-steps.ts';
 import { keyMomentOf, sceneAfter } from '../../../src/figures/scenes/scenes.ts';
-import { findKeyMoment } from '../../../src/lab/session/step-times.ts';
 
 test.each([
   ['essentials-control-plane', 'scheduler', /scheduler[^.]* stopped/],
@@ -78,20 +76,4 @@ test.each([
   expect(
     followEvents()(before, { ...before, cluster }).flatMap(({ label }) => label ?? []),
   ).toEqual(labels);
-});
-
-const fault = (atUs: number) => ({ atUs, input: { type: 'fault' } }) as RecordedInput;
-const line = (atUs: number, text: string) =>
-  ({ atUs, input: { type: 'type', text: `${text}\r` } }) as RecordedInput;
-
-test.each([
-  ['the solver’s wait', 1e6 - 1, [line(1e6, 'sleep 30'), fault(31e6)], 31e6 - 1],
-  ['a slow reader’s wait', 2e6, [line(90e6, 'ls')], 31e6],
-  ['the time until an early repair', 2e6, [fault(9e6)], 9e6 - 1],
-  ['the end of the last command', 40e6 - 1, [line(40e6, 'ls')], 40e6],
-  ['no time that may not have passed', 2e6, [], 2e6],
-])('the lab’s key moment includes %s', (_, doneUs, later, expected) => {
-  const tasks = [{ text: '', hint: '', solution: ['poweroff', 'sleep 30'] }];
-  const result: StepResult = { id: 'a', state: 'passed', tasksDoneUs: [doneUs] };
-  expect(findKeyMoment({ tasks }, result, [fault(1e6), ...later])).toBe(expected);
 });

@@ -82,9 +82,9 @@ test.each([
   ['goes back to a point that’s over', { atUs: 5, isShownNow: false }, 5],
   ['stays in a present that shows the point', { atUs: 5, isShownNow: true }, undefined],
   ['stays if the point was never true', { isShownNow: false }, undefined],
-])('the diagram %s', (_, point, atUs) => {
+])('the diagram %s', (_, keyMoment, atUs) => {
   const session = open();
-  session.steps.value = [{ id: plain.id, state: 'passed', point }];
+  session.steps.value = [{ id: plain.id, state: 'passed', keyMoment }];
   session.showStep(plain.id);
   showPastPoint(session, plain);
   expect(session.history.lookBackUs.value).toBe(atUs);
@@ -99,7 +99,7 @@ test.each([
   vi.useFakeTimers();
   const session = open();
   const report = (isShownNow: boolean): void => {
-    session.steps.value = [{ id: plain.id, state: 'passed', point: { atUs: 5, isShownNow } }];
+    session.steps.value = [{ id: plain.id, state: 'passed', keyMoment: { atUs: 5, isShownNow } }];
   };
   report(true);
   session.showStep(plain.id);
@@ -117,8 +117,8 @@ test.each([
 ])('an Inside view %s', (_, isTabChosen, expected) => {
   const session = open();
   const { diagram, history } = session;
-  const point = { atUs: 3, isShownNow: false };
-  session.steps.value = [{ id: step.id, state: 'passed', point, tasksDoneUs: [4] }];
+  const keyMoment = { atUs: 3, isShownNow: false };
+  session.steps.value = [{ id: step.id, state: 'passed', keyMoment, tasksDoneUs: [4] }];
   const scene = { atUs: 5 } as Scene;
   history.handleReply({ type: 'kept-inside', step: step.id, view: 'etcd', doneUs: 4, scene });
   session.showStep(step.id);

@@ -1,5 +1,5 @@
 import { keyViewOf } from '../../../../labs/host/protocol/key-task.ts';
-import type { TaskMoment } from '../../../../labs/host/protocol/step-scene.ts';
+import type { RecordedMoment } from '../../../../labs/host/protocol/step-scene.ts';
 import type { LessonText, StepText } from '../../../../labs/lessons/kit/definition/steps.ts';
 import { AS_AUTHORS } from '../../../../labs/observers/account/voice.ts';
 import { marksOfRecord, stripsOf } from '../../../lab/history/marks.ts';
@@ -17,7 +17,7 @@ const { findUntaughtTerms } = await import('../../../lab/essentials/terms.ts');
 interface Props {
   lesson: LessonText;
   step: StepText;
-  moment: TaskMoment;
+  moment: RecordedMoment;
 }
 
 /** The sentence that the lab has under this view, and the strips of the step so far. */
@@ -56,7 +56,7 @@ export default function KeyCaption({ lesson, moment, step }: Props) {
 }
 
 /** An API that's still being built has no outage yet. */
-function frameOutages(entries: TaskMoment['entries']): TaskMoment['entries'] {
+function frameOutages(entries: RecordedMoment['entries']): RecordedMoment['entries'] {
   const builtAt = entries[0]?.health.api
     ? 0
     : entries.findIndex(({ health }) => health.api?.level === 'up');
@@ -72,7 +72,7 @@ function isClear({ kind, label, text }: Mark): boolean {
 /** An Inside view has a conclusion of its own. */
 function describeInside(
   step: StepText,
-  { scene, story }: TaskMoment,
+  { scene, story }: RecordedMoment,
   isIdle = false,
 ): string | undefined {
   if (story?.diagram) return story.frames.at(-1)!.text;

@@ -2,7 +2,7 @@ import '../../../diagram/render/diagram.css';
 import '../../../lab/inside/apiserver/apiserver.css';
 import { findKeyTask, keyViewOf } from '../../../../labs/host/protocol/key-task.ts';
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
-import type { TaskMoment } from '../../../../labs/host/protocol/step-scene.ts';
+import type { RecordedMoment } from '../../../../labs/host/protocol/step-scene.ts';
 import type { StepText } from '../../../../labs/lessons/kit/definition/steps.ts';
 import { isUserObject } from '../../../diagram/cluster-index.ts';
 import { isDiagramView } from '../../../diagram/diagram-state.ts';
@@ -28,8 +28,12 @@ const LAYOUTS = Object.entries({
 });
 const PLOT = { width: 240, height: 64, scale: 1 };
 
-/** A step's key view. An Inside view with nothing to draw gives way to the architecture. */
-export default function KeyPicture({ moment, step }: { moment: TaskMoment; step: StepText }) {
+/**
+ * A step's key view, drawn by the lab's own components. The lab's panes can't hold them here, since
+ * they need a running lab and a measured size, and an article works without JavaScript and on
+ * paper. An Inside view with nothing to draw gives way to the architecture.
+ */
+export default function KeyPicture({ moment, step }: { moment: RecordedMoment; step: StepText }) {
   const { entries, scene, story } = moment;
   if (story?.diagram) return <InsideDiagram story={story} at={story.frames.at(-1)!.at} isLast />;
   if (!scene.cluster) return <RingFigure scene={scene} />;

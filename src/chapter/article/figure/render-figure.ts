@@ -1,6 +1,6 @@
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
-import type { TaskMoment } from '../../../../labs/host/protocol/step-scene.ts';
+import type { RecordedMoment } from '../../../../labs/host/protocol/step-scene.ts';
 import type { LessonText, StepText } from '../../../../labs/lessons/kit/definition/steps.ts';
 import KeyCaption from './KeyCaption.tsx';
 import KeyPicture from './KeyPicture.tsx';
@@ -11,7 +11,7 @@ const rendered = new Map<string, string>();
 export function renderKeyFigure(
   lesson: LessonText,
   step: StepText,
-  moment: TaskMoment,
+  moment: RecordedMoment,
   canReuse = false,
 ): string {
   const key = `${lesson.id} ${step.id}`;

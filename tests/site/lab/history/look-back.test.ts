@@ -8,7 +8,7 @@ import type {
 import { words } from '../../../../labs/lessons/essentials-control-plane/steps.ts';
 import { marksOf } from '../../../../src/lab/history/marks.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
-import { findKeyMoment, findStepStart } from '../../../../src/lab/session/step-times.ts';
+import { findStepStart } from '../../../../src/lab/session/step-start.ts';
 import { chooseTopic } from '../../../../src/lab/narration/why-topic.ts';
 import { eventAt } from '../narration/timed-event.ts';
 
@@ -113,11 +113,4 @@ test('a step starts where an earlier one ended, or after its setup', () => {
     input: { type: 'type', terminal: 'workstation', text },
   } as RecordedInput;
   expect(findStepStart(results, 'c', [setup])).toBe(70);
-});
-
-test.each(['controllers', 'scheduler'])('the key moment of %s is before the repair', (id) => {
-  const step = words.steps.find((one) => one.id === id)!;
-  const result: StepResult = { id, state: 'passed', tasksDoneUs: [10, 20, 30, 40] };
-  const repair = { atUs: 30, input: { type: 'fault' } } as RecordedInput;
-  expect([[], [repair]].map((inputs) => findKeyMoment(step, result, inputs))).toEqual([30, 29]);
 });

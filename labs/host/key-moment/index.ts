@@ -1,5 +1,12 @@
-/* Finds when the facts that a step's point asserts held, in the history's scenes. */
-import { solutionOf } from '../../lessons/kit/checklists/steps.ts';
+/*
+ * A step's key moment is the first moment at which the facts that its point `asserts` hold. For a
+ * step that asserts none, it's the end of its key task (task-end.ts). The host reports it in the
+ * step's result, and the page asks the history for that time's scene.
+ *
+ * The history can't supply two other pictures, so they're taken in the present, when the key task
+ * ends: an Inside view (inside-keeper.ts), and the article's figure (recorder.ts), which has to
+ * match the task's output above it. Asserted facts must still hold in both.
+ */
 import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 import type { ChecklistTask } from '../../lessons/kit/definition/steps.ts';
 import { holdAll, type Fact } from '../../observers/account/facts.ts';
@@ -7,6 +14,7 @@ import type { HistoryLog } from '../../observers/history/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findKeyTask } from '../protocol/key-task.ts';
 import type { StepResult } from '../protocol/protocol.ts';
+import { findTaskEnd, type Run } from './task-end.ts';
 
 type History = Pick<HistoryLog, 'latest' | 'scenesBetween' | 'startUs'>;
 type Declared = Pick<Lesson, 'declared'>;
@@ -14,22 +22,24 @@ type Declared = Pick<Lesson, 'declared'>;
 /** Every report goes through the same past scenes again. */
 const judged = new WeakMap<readonly Fact[], WeakMap<Scene, boolean>>();
 
-/** Adds `point` to each such step that the reader has begun. `results` need their `tasksDoneUs`. */
-export function addPointTimes(
-  { declared }: Declared,
+/** Adds `keyMoment` to each step that the reader has begun. `results` need their `tasksDoneUs`. */
+export function addKeyMoments(
+  lab: Run & { readonly lesson: Declared },
   results: readonly StepResult[],
   history: History,
 ): StepResult[] {
   return results.map((result, at) => {
-    const {
-      asserts,
-      clearestWith,
-      tasks = [],
-    } = declared?.find(({ id }) => id === result.id) ?? {};
-    const { tasksDoneUs: ticksUs = [] } = result;
-    const doneUs = ticksUs[findKeyTask(tasks)] ?? ticksUs.at(-1);
-    if (!asserts || doneUs === undefined) return result;
+    const { tasksDoneUs: ticksUs } = result;
+    const step = lab.lesson.declared?.find(({ id }) => id === result.id);
+    if (!step || !ticksUs) return result;
 
+    const { asserts, clearestWith, tasks } = step;
+    if (!asserts) {
+      const atUs = findKeyTaskEnd(tasks, ticksUs, lab);
+      return atUs === undefined ? result : { ...result, keyMoment: { atUs } };
+    }
+
+    const doneUs = ticksUs[findKeyTask(tasks)] ?? ticksUs.at(-1)!;
     const earlierUs = results.slice(0, at).flatMap(({ tasksDoneUs = [] }) => tasksDoneUs);
     const laterUs = results.slice(at + 1).flatMap(({ tasksDoneUs = [] }) => tasksDoneUs);
     const scenes = history.scenesBetween(
@@ -44,7 +54,7 @@ export function addPointTimes(
     if (atUs === undefined && doneUs < history.startUs) return result;
 
     const isShownNow = holdIn(history.latest, asserts);
-    return { ...result, point: { isShownNow, ...(atUs !== undefined && { atUs }) } };
+    return { ...result, keyMoment: { isShownNow, ...(atUs !== undefined && { atUs }) } };
   });
 }
 
@@ -53,9 +63,24 @@ export function canShowPoint({ declared }: Declared, step: string, scene: Scene)
   return holdIn(scene, declared?.find(({ id }) => id === step)?.asserts);
 }
 
-/** The solver has finished a task once it has only this many of the step's lines left. */
-export function countLinesAfter(tasks: readonly ChecklistTask[], task: number): number {
-  return tasks.slice(task + 1).flatMap(solutionOf).length;
+/** The time of the history's scene that shows the key task's end, once the task has ticked. */
+export function findKeyTaskEnd(
+  tasks: readonly ChecklistTask[],
+  ticksUs: readonly number[],
+  run: Run,
+): number | undefined {
+  const key = findKeyTask(tasks);
+  const doneUs = ticksUs[key];
+  if (doneUs === undefined) return undefined;
+
+  const { atUs } = findTaskEnd(tasks[key]!, doneUs, run);
+  // The tick stands in until the wait is over, so that the moment doesn't move with the clock.
+  const passedUs = atUs <= run.nowUs ? atUs : doneUs;
+  // A tick is dated just before the next input, but a command's result is sampled at that input.
+  const endUs = passedUs + Number(run.record.some((one) => one.atUs === passedUs + 1));
+  // A solution injects its next fault in the microsecond that a command ends.
+  const isOverlaid = run.record.some((one) => one.atUs === endUs && one.input.type === 'fault');
+  return isOverlaid ? endUs - 1 : endUs;
 }
 
 function holdIn(scene: Scene, facts: readonly Fact[] | undefined): boolean {

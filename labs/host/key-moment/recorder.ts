@@ -1,17 +1,15 @@
-/* Records how the cluster is at the end of each task, while the solver plays a step. */
+/* Records the article's picture of each key moment, while the solver plays the steps. */
 import type { StepText } from '../../lessons/kit/definition/steps.ts';
 import { HistoryLog } from '../../observers/history/index.ts';
 import type { SceneReader } from '../../observers/history/whole-scene.ts';
 import { tellStory } from '../../observers/inside/index.ts';
-import type { InsideView, Story } from '../../observers/inside/inside-shape.ts';
+import type { Story } from '../../observers/inside/inside-shape.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
-import { keyViewOf } from '../protocol/key-task.ts';
-import type { TaskMoment } from '../protocol/step-scene.ts';
+import { findKeyTask, keyStoryOf } from '../protocol/key-task.ts';
+import type { RecordedMoment } from '../protocol/step-scene.ts';
 import type { Session } from '../session.ts';
-import { playStep } from './play-step.ts';
-import { countLinesAfter } from './point-times.ts';
-
-const STORIES: readonly InsideView[] = ['etcd', 'scheduler', 'controllers', 'kubelet', 'rules'];
+import { playStep } from '../steps/play-step.ts';
+import { TaskEndWatch } from './task-end.ts';
 
 export class MomentRecorder {
   readonly #session: Session;
@@ -26,36 +24,37 @@ export class MomentRecorder {
     session.afterFault = () => this.#log.noteFault();
   }
 
-  /**
-   * Solves a step, and returns a moment for each task. A check can pass before its effect shows, so
-   * a task ends only when the next one is about to begin, after any wait in its solution.
-   */
-  play(step: StepText): TaskMoment[] {
+  /** Solves a step. Only a guided step with tasks has a key moment. */
+  play(step: StepText): RecordedMoment | undefined {
     const session = this.#session;
-    const { tasks = [] } = step;
-    const linesAfter = tasks.map((_, at) => countLinesAfter(tasks, at));
-    const moments: TaskMoment[] = [];
-    let take: ((inputCount: number) => TaskMoment) | undefined;
-    const endTasks = (linesLeft: number, inputCount: number): void => {
-      take ??= this.#start(step, inputCount);
-      while (linesLeft <= (linesAfter[moments.length] ?? -1)) moments.push(take(inputCount));
+    const { id, isUnguided, tasks = [] } = step;
+    const key = findKeyTask(tasks);
+    if (isUnguided || key === -1) return void playStep(session, id);
+
+    const watch = new TaskEndWatch(tasks[key]!, session);
+    const hasJustEnded = (isBeforeInput: boolean): boolean => {
+      const doneUs = session.lesson.tasksDoneUs?.[id]?.(session.view)[key];
+      return doneUs !== undefined && watch.hasJustEnded(doneUs, isBeforeInput);
     };
+    let take: ((inputCount: number) => RecordedMoment) | undefined;
+    let moment: RecordedMoment | undefined;
     session.beforeInput = () => {
-      const { isStarted, lines } = session.peekRecorded().solving;
+      if (!session.peekRecorded().solving.isStarted) return;
       // The input is in the record already, but hasn't taken effect.
-      if (isStarted) endTasks(lines.length, session.record.length - 1);
+      const inputCount = session.record.length - 1;
+      take ??= this.#start(step, inputCount);
+      if (hasJustEnded(true)) moment = take(inputCount);
     };
-    playStep(session, step.id);
+    playStep(session, id);
     session.beforeInput = undefined;
-    endTasks(0, session.record.length);
-    return moments;
+    take ??= this.#start(step, session.record.length);
+    return moment && !hasJustEnded(false) ? moment : take(session.record.length);
   }
 
-  #start(step: StepText, firstInput: number): (inputCount: number) => TaskMoment {
+  #start(step: StepText, firstInput: number): (inputCount: number) => RecordedMoment {
     const { atUs: startUs, health = {} } = this.#sample();
     const last = this.#log.entries.at(-1)!;
-    const view = STORIES.find((one) => one === keyViewOf(step));
-    const hasServices = !step.hides?.includes('kube-proxy');
+    const query = keyStoryOf(step);
     return (inputCount) => {
       const { cluster, record } = this.#session;
       const scene = this.#sample();
@@ -66,7 +65,7 @@ export class MomentRecorder {
           ...entry,
           events: entry.events.filter((one) => !last.events.includes(one)),
         }));
-      const story = view && tellStory(cluster.kernel, scene.cluster, { view, hasServices });
+      const story = query && tellStory(cluster.kernel, scene.cluster, query);
       return structuredClone({
         scene,
         entries: [{ atUs: startUs - 1, health, events: [] }, ...entries],

@@ -3,7 +3,7 @@ import { LabHarness } from '../lab-harness.ts';
 
 test('a key moment precedes the repair, isn’t retold, and survives a reload', async () => {
   const lab = new LabHarness();
-  const keep = { type: 'keep-inside', step: 'picky', view: 'scheduler' } as const;
+  const keep = { type: 'keep-inside', step: 'picky' } as const;
   await lab.open({ lesson: 'scheduler' });
   lab.send(keep);
   lab.send({ type: 'solve', step: 'picky' });
