@@ -178,3 +178,21 @@ test('a truncated link shows an error and a link back to the lab', async ({ page
   await lab.lab.getByRole('link', { name: 'Back to my lab' }).click();
   await lab.expectPrompt();
 });
+
+test('a shared lab opens at its own step, and a reload keeps the page', async ({ page }) => {
+  const sample = readFileSync('tests/host/records/samples/aca8c186/halfway-stacked.json', 'utf8');
+  const shown = page.locator('.q-page[data-shown]');
+  const pages = page.locator('.q-page[data-page-step]');
+  const expectStep = async (at: number): Promise<void> =>
+    expect(shown).toHaveId((await pages.nth(at).getAttribute('id'))!);
+  await page.goto((JSON.parse(sample) as Sample).link);
+  await page.getByRole('button', { name: 'Open it' }).click();
+  await expect(new LabPage(page).screen).toContainText('sleep 40', { timeout: 60_000 });
+  await expectStep(4);
+  expect(await page.evaluate(() => localStorage.getItem('quorate:progress:1:stacked'))).toBeNull();
+
+  await page.getByRole('button', { name: /^Back/ }).first().click();
+  await expectStep(3);
+  await page.reload();
+  await expectStep(3);
+});
