@@ -29,7 +29,10 @@ const say = (line: string): string =>
 const tags = (): string => say(`cat ${MANIFESTS}/kube-* | grep -o 'v1\\.3.' | xargs`);
 
 function open(topology: TopologySpec): void {
-  lab.openLesson({ ...lesson, topology: withVersion(withKubeadm(topology), 'previous') });
+  // The steps highlight hosts that these smaller clusters don't have.
+  const steps = lesson.words.steps.map((step) => ({ ...step, highlight: [] }));
+  const words = { ...lesson.words, steps };
+  lab.openLesson({ ...lesson, words, topology: withVersion(withKubeadm(topology), 'previous') });
   lab.run('! on cp-1');
 }
 
