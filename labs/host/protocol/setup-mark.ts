@@ -23,7 +23,7 @@ export function parseSetupMark(keys: string): SetupMark | undefined {
   return step === undefined ? undefined : { step, isEnd: verb === 'Ready for' };
 }
 
-/** Gives the marks in a text their steps' titles. Only the reader sees those: records keep the id. */
+/** Gives the marks in a text their steps' titles, for display. Records keep the id. */
 export function nameSetupMarks(
   text: string,
   steps: readonly { readonly id: string; readonly title: string }[],

@@ -37,7 +37,7 @@ export interface Opening extends Run, Reading {
   readonly problem?: string | undefined;
 }
 
-/** @param leftAt for a shared lab, whose URL names no page: the one that was shown before a reload */
+/** @param leftAt for a shared lab, whose URL names no page: the one shown before a reload */
 export function chooseOpening(
   outline: Outline,
   address: Address,

@@ -10,6 +10,7 @@ import type {
   StepResult,
 } from '../../../../labs/host/protocol/protocol.ts';
 import type { LessonText } from '../../../../labs/lessons/kit/definition/steps.ts';
+import { nameSetupMarks } from '../../../../labs/host/protocol/setup-mark.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
 import { Relay } from '../../../../src/lab/session/relay.ts';
 import { loadStandby } from '../../../../src/lab/timeline/load-standby.ts';
@@ -93,7 +94,12 @@ export class Reader {
 
   /** Where an Undo should arrive, according to a replay from the start. */
   async replayUndo(): Promise<Outcome> {
-    return replay(this.rewinder.expectedRequest);
+    const outcome = await replay(this.rewinder.expectedRequest);
+    const shown = Object.entries(outcome.terminals).map(([name, text]) => [
+      name,
+      nameSetupMarks(text, this.session.words.steps),
+    ]);
+    return { ...outcome, terminals: Object.fromEntries(shown) };
   }
 
   #startWorker(receive: (reply: LabReply) => void): LabConnection {
