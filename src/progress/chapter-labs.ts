@@ -1,5 +1,6 @@
 import type { CollectionEntry } from 'astro:content';
 import type { Repeat } from '../../labs/lessons/kit/definition/steps.ts';
+import { checkStepId } from '../curriculum/check-step-id.ts';
 import { loadLessonText, loadRepeats } from '../curriculum/load-steps.ts';
 import { oncePerBuild } from '../curriculum/once-per-build.ts';
 import { outlineLab, withOnlyMarked } from './lab-outline.ts';
@@ -25,11 +26,14 @@ async function readOutlines(slug: string, { data, body = '' }: Page): Promise<La
   const ids = new Set([data.lab, ...[...body.matchAll(SECOND_LAB)].map(([, id]) => id!)]);
   // Outside Essentials, a chapter counts as finished without its second lab.
   const needsAll = data.lab.startsWith('essentials');
-  const labs = await Promise.all([...ids].map(async (id) => outlineLab(await loadLessonText(id))));
+  const labs = await Promise.all([...ids].map((id) => loadLessonText(id)));
   const marked = [...body.matchAll(STEP_MARKER)].map(([, id]) => id!);
+  const mistake = marked.map((id) => checkStepId(id, labs)).find(Boolean);
+  if (mistake !== undefined) throw new Error(`In the page ${slug}, ${mistake}`);
+
   const repeats = await loadRepeats(slug);
   return labs
-    .map((lab) => withOnlyMarked(lab, marked))
+    .map((lab) => withOnlyMarked(outlineLab(lab), marked))
     .map((lab) => (lab.id === slug ? withOriginals(lab, repeats) : lab))
     .map((lab, at) => (at > 0 && needsAll ? { ...lab, joinsFirst: true } : lab))
     .filter(({ guided, unguided }) => guided.length + unguided.length > 0);
