@@ -8,6 +8,7 @@
  */
 import type { Flag, FlagType } from '../cluster/flags/index.ts';
 import { takesValue } from './flag-value.ts';
+import { editDistance } from './near-miss.ts';
 
 export interface Usage {
   /** The full command path, such as `etcdutl snapshot`. */
@@ -102,18 +103,4 @@ function suggest(word: string, names: readonly string[]): string {
     .filter((other) => editDistance(word, other) <= 2 || other.startsWith(word.toLowerCase()));
   if (near.length === 0) return '';
   return `\n\nDid you mean this?\n${near.map((other) => `\t${other}\n`).join('')}`;
-}
-
-/** Levenshtein distance. */
-export function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, at) => at);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const same = row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(same, row[j]! + 1, next[j - 1]! + 1));
-    }
-    row = next;
-  }
-  return row[b.length]!;
 }

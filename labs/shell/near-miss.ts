@@ -1,5 +1,3 @@
-import { editDistance } from './cobra.ts';
-
 /** The name that `word` is probably a misspelling of. Returns undefined for an exact match. */
 export function findNearMiss(word: string, names: readonly string[]): string | undefined {
   if (names.includes(word)) return undefined;
@@ -22,4 +20,18 @@ export function suggest(word: string, names: readonly string[]): string {
 
 function sortLetters(word: string): string {
   return [...word].sort().join('');
+}
+
+/** Levenshtein distance. */
+export function editDistance(a: string, b: string): number {
+  let row = Array.from({ length: b.length + 1 }, (_, at) => at);
+  for (let i = 1; i <= a.length; i++) {
+    const next = [i];
+    for (let j = 1; j <= b.length; j++) {
+      const same = row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
+      next.push(Math.min(same, row[j]! + 1, next[j - 1]! + 1));
+    }
+    row = next;
+  }
+  return row[b.length]!;
 }

@@ -1,5 +1,5 @@
 /* Finds the items of a path that lead nowhere, and suggests what they meant. */
-import { editDistance } from '../../shell/cobra.ts';
+import { editDistance } from '../../shell/near-miss.ts';
 import type { LabDocument, Warning } from '../protocol/lab-file.ts';
 import { findSiteUrl, isAbsoluteUrl, listPathEntries } from '../protocol/page-links.ts';
 
