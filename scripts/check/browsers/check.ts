@@ -1,6 +1,9 @@
-// Compares the site's scripts and styles with the browsers in supported.ts. It needs a built site:
+// Compares the built site's styles and the scripts' source with build/supported-browsers.ts:
 //
 //     npx -c "node scripts/check/browsers/check.ts"
+//
+// This is our own because eslint-plugin-compat 7, eslint-plugin-es-x 9 and doiuse 6 together miss
+// 16 of the 30 unsupported uses in tests/tidy/browser-support.test.ts, such as `URL.canParse`.
 import { readFileSync } from 'node:fs';
 import { parseHtml } from '../../../src/ui/edit-html.ts';
 import { dist, listFiles, readPages } from '../../build/built-site.mjs';
