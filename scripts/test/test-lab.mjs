@@ -52,7 +52,8 @@ if (process.argv.slice(2).some((arg) => isMarkdownPath(arg) || (!name && isFolde
   const ofTasks = findLesson(name).declared
     ? ['checklists.full', 'tasks/variants.full', 'tasks/cases.full']
     : [];
-  const files = ['lessons', ...ofSteps, ...ofTasks, 'chapters.full'].map(
+  const ofAll = ['lessons', 'solutions/even', 'solutions/odd'];
+  const files = [...ofAll, ...ofSteps, ...ofTasks, 'chapters.full'].map(
     (file) => `tests/lessons/${file}.test.ts`,
   );
   const own = globSync(`labs/lessons/${name}/**/*.test.ts`);

@@ -3,7 +3,7 @@ import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-// tests/lessons/lessons.test.ts plays the same solution, and lab.full.spec.ts types commands.
+// tests/lessons/solutions/ plays the same solution, and lab.full.spec.ts types commands.
 sampled(test)(
   'the quorum lab can be completed by typing',
   { tag: '@firefox' },

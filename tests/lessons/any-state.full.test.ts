@@ -32,7 +32,7 @@ const labs = [...lessons, ...teamLessons]
   .filter(({ steps }) => steps.length > 0);
 const oneOfEachCluster = ['quorum', 'wish', 'stacked', 'build-stacked', 'essentials-worker-nodes'];
 
-// lessons.test.ts covers the last step, as opened from its link.
+// solutions/ covers the last step, as opened from its link.
 const inNewCluster = sampled(
   labs.flatMap(({ id: lab, steps }) => steps.slice(0, -1).map(({ id }, at) => ({ lab, id, at }))),
   {

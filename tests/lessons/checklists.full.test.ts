@@ -16,7 +16,7 @@ test('the rewritten chapters are found', () => {
 
 const selected = chapters.filter(({ lab }) => isSelected(lab));
 
-// lessons.test.ts plays every solution back to back.
+// solutions/ plays every solution back to back.
 const atOnePace = sampled(chapters, {
   ci: ['quorum', 'kubelet', 'proxy', 'stacked'],
   name: ({ lab }) => lab,

@@ -88,6 +88,8 @@ describe('the quick set', () => {
 
   test('solves every lesson and opens the playground', () => {
     expect(quick).toContain('tests/lessons/lessons.test.ts');
+    expect(quick).toContain('tests/lessons/solutions/even.test.ts');
+    expect(quick).toContain('tests/lessons/solutions/odd.test.ts');
     expect(quick).toContain('labs/lessons/playground/lesson.test.ts');
     expect(quick).toContain('labs/lessons/landing/lesson.test.ts');
     const tested = ['playground', 'landing', ...lessons.map(({ words }) => words.id)];
