@@ -2,15 +2,18 @@
 import { frame, selectStep } from '../chapter/frame/frame.ts';
 import { labOf, pages, stepOf } from '../chapter/stepper/pages.ts';
 import { readStep } from './chapter-step.ts';
-import type { Deck } from './deck.ts';
+import type { Deck, Step } from './deck.ts';
+import { DemoStage } from './demo-stage.ts';
 import type { LabDriver } from './lab-driver.ts';
 
-export function readChapter(lab: LabDriver): Deck {
+export function readChapter(lab: LabDriver, figurePlace: HTMLElement): Deck {
   const { id } = lab.session.words;
   // The stepper writes a fragment of its own into a URL that has none.
   const isLinked = location.hash !== '' && !history.state?.isTurned;
   return {
-    steps: pages.map((page) => readStep(page, labOf(page) === id ? stepOf(page) : undefined, lab)),
+    steps: pages
+      .map((page) => readStep(page, labOf(page) === id ? stepOf(page) : undefined, lab))
+      .map((step) => maybeStageDemo(step, figurePlace)),
     first: frame.at,
     title: isLinked || frame.at > 0 ? 'skipped' : 'shown',
     turnTo(step) {
@@ -18,5 +21,22 @@ export function readChapter(lab: LabDriver): Deck {
       selectStep(step, 'jump');
       return frame.at === step;
     },
+  };
+}
+
+/** On a page without a step in the lab, a demo is the stage. The text below it comes last. */
+function maybeStageDemo(step: Step, place: HTMLElement): Step {
+  const blocks = step.parts.flatMap((part) => ('text' in part ? part.text : []));
+  const at = blocks.findIndex((block) => block.matches('[data-demo]'));
+  if (step.stage || at === -1) return step;
+  const stage = new DemoStage(blocks[at] as HTMLElement, place);
+  const after = blocks.slice(at + 1);
+  return {
+    ...step,
+    parts: [{ text: blocks.slice(0, at) }, ...step.parts.filter((part) => !('text' in part))],
+    tasks: stage.tasks,
+    explanation: after.length > 0 ? after : undefined,
+    stage,
+    isFigure: true,
   };
 }

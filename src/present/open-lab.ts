@@ -9,7 +9,7 @@ import type { Focus } from './key-actions.ts';
 import { opened } from './opened-lab.ts';
 
 export interface PresentedLab {
-  readDeck(): Deck;
+  readDeck(figurePlace: HTMLElement): Deck;
   /** Uncovers the diagram. Returns false if nothing covered it. */
   closePanels(): boolean;
   /** Which keys the shown terminal needs. */
@@ -40,8 +40,8 @@ export async function openLab(
   let isTurning = false;
   onSelect.add(() => isTurning || onLeave(frame.at));
   return {
-    readDeck() {
-      const deck = readChapter(opened.lab!);
+    readDeck(figurePlace) {
+      const deck = readChapter(opened.lab!, figurePlace);
       const turnTo = (step: number): boolean => {
         isTurning = true;
         const isHere = deck.turnTo(step);

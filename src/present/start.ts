@@ -63,14 +63,22 @@ async function openDeck(): Promise<Deck | undefined> {
   stage.append(labRoot);
   const { openLab } = await import('./open-lab.ts');
   lab = await openLab(isTerminalOpen, (step) => void presentation?.open(step));
-  return isChapter ? lab.readDeck() : undefined;
+  if (!isChapter) return undefined;
+  // The lab keeps running in its own place, while a figure is shown in this one.
+  const figurePlace = document.createElement('div');
+  figurePlace.className = 'q-present-stage is-spare';
+  stage.after(figurePlace);
+  return lab.readDeck(figurePlace);
 }
 
 async function start(): Promise<void> {
   const deck = await openDeck();
   await document.fonts.ready;
   if (!deck) return;
-  presentation = new Presentation(deck, (...screen) => layOut(caption, captionOf(...screen)));
+  presentation = new Presentation(deck, (step, ...screen) => {
+    root.toggleAttribute('data-figure', step.isFigure === true);
+    return layOut(caption, captionOf(step, ...screen));
+  });
   // A chapter's URL decides which step is open, and which cluster.
   keepPlace(presentation, ({ step }) => !isChapter || step === deck.first);
   // A screen reader then speaks the result once, and not at each new line.

@@ -277,6 +277,28 @@ test('a clicker reaches a demo’s last action, below its text, and survives a r
   await expect(page).toHaveURL('/start/#controllers-replace-whats-missing');
 });
 
+test('in a chapter, a figure takes the lab’s place, and the keys press its button', async ({
+  page,
+}) => {
+  const demo = page.locator('.q-present [data-demo]');
+  const lab = page.locator('.q-present .q-lab');
+  await page.goto('/external/?present#compare-stacked-and-external-etcd');
+  await expect(caption(page)).toContainText('runs the same failures', { timeout: 60_000 });
+  await expect(page.locator('.q-present .primary:visible')).toHaveCount(1);
+  await expect(demo).toBeInViewport({ ratio: 1 });
+  await expect(lab).toBeHidden();
+  while ((await forward(page).textContent()) === 'More') await press(page, 'PageDown');
+  await expect(forward(page)).toHaveText('Stop one etcd member');
+  await press(page, 'PageDown');
+  await expect(demo).toHaveAttribute('data-done');
+  await expect(forward(page)).toHaveText('Stop a second member');
+  await press(page, 'PageUp');
+  await expect(demo).toHaveAttribute('data-moves', '0');
+
+  while (await demo.isVisible()) await press(page, 'PageUp');
+  await expect(lab).toBeVisible();
+});
+
 test('a clicker gets out of a terminal, and a chapter survives a reload', async ({ page }) => {
   const openTerminal = async (): Promise<void> => {
     await page.getByRole('button', { name: 'Terminal', exact: true }).click();
