@@ -16,6 +16,8 @@ import { showEmbedded } from './show-embedded.ts';
 export interface Choice {
   readonly control?: string | undefined;
   readonly tool?: string | undefined;
+  /** For `jump`, an index into the experiment. */
+  readonly move?: string | undefined;
 }
 
 const NEAR = '600px';
@@ -58,7 +60,7 @@ export function prepareDemos(): void {
 function handleClick(root: HTMLElement, event: Event): void {
   const button = (event.target as Element).closest<HTMLElement>('button, [data-playground]');
   if (!button || button.getAttribute('aria-disabled') === 'true') return;
-  const { control, playground, share, tool } = button.dataset;
+  const { control, move, playground, share, tool } = button.dataset;
   if (tool === 'retry') return retryFailed();
   if (share !== undefined)
     return void load('The figure', loadPlayer()).then((player) => player?.shareDemo(root, share));
@@ -71,14 +73,14 @@ function handleClick(root: HTMLElement, event: Event): void {
 
   if (root.dataset['state'] === undefined) showEarlyPress(root, button);
   root.toggleAttribute('data-queued', true);
-  openDemo(root, { control, tool });
-  if (tool === 'action') revealPicture(root);
+  openDemo(root, { control, move, tool });
+  if (tool === 'action' || tool === 'jump') revealPicture(root);
 }
 
 /** Stands in for figure-view.ts until the player has loaded. */
 function showEarlyPress(root: HTMLElement, button: HTMLElement): void {
   setText(root.querySelector('.q-demo-clock')!, 'Loading…');
-  if (button.matches('[data-control], [data-tool=action]'))
+  if (button.matches('[data-control], [data-tool=action], [data-tool=jump]'))
     root.toggleAttribute('data-behind', true);
   if (button.role !== 'switch') return;
   // The first press keeps the position that the drawing has.

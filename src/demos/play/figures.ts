@@ -72,12 +72,13 @@ function prepareInTime(root: HTMLElement, player: Player): void {
 }
 
 function choose(page: PageFigures, player: Player, choice: Choice): void {
-  const { control, tool } = choice;
+  const { control, move, tool } = choice;
   // A reader who acts wants to see what happens.
   page.isPaused = tool === 'play' && !player.isStopped;
   player.rulePane?.handle(tool);
   if (control !== undefined) player.use(control);
   else if (tool === 'action') player.press();
+  else if (tool === 'jump') player.jumpTo(Number(move));
   else if (tool === 'reset') player.reset();
   else if (tool === 'slow') page.isSlow = !page.isSlow;
   else if (tool === 'next' || tool === 'back') player.step(tool === 'next' ? 1 : -1);

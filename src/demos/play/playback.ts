@@ -13,6 +13,7 @@ export const FLIGHT_MS = 2_400;
 const LEAD_MS = FLIGHT_MS * 0.6;
 /** Of each kind. It's a whole round of the load balancer. */
 const STILL_REQUESTS = 3;
+const SHORT_FAILURES_MAX = 3;
 
 export const SKIP = 'Skip to the result';
 export const START_AGAIN = 'Start again';
@@ -122,6 +123,11 @@ export class Playback implements Source {
     else this.#nowMs = this.progress.totalMs;
   }
 
+  /** Plays any of the experiment's moves, as if those before it had been made. */
+  jumpTo(move: number): void {
+    this.#start(move + 1);
+  }
+
   reset(): void {
     this.#start(0);
     // The wires already have their dots.
@@ -206,6 +212,16 @@ export function chooseStillRequests(requests: readonly Request[]): Request[] {
 /** The index of the first clip that ends with the goal met. */
 export function findGoalClip({ clips }: FigureRecording): number {
   return clips.findIndex((clip) => listStills(clip).at(-1)!.frame.isGoalMet);
+}
+
+/**
+ * The moves that a figure's menu offers: each one that switches something off. A single cluster has
+ * switches for that, and a short experiment needs no shortcut.
+ */
+export function listShortcuts({ clips, experiment, panels }: FigureRecording): number[] {
+  const offAfter = (clip: number): number => listStills(clips[clip]!).at(-1)!.frame.off.length;
+  const failures = [...experiment.keys()].filter((move) => offAfter(move + 1) > offAfter(move));
+  return panels.length > 1 && failures.length > SHORT_FAILURES_MAX ? failures : [];
 }
 
 /** The clip that does with the original rule what the goal's clip does with the change. */

@@ -79,6 +79,11 @@ export class Player implements RuleRunner {
     this.#restart(() => this.#playback.press());
   }
 
+  /** Only for a figure that can't go live: see `listShortcuts`. */
+  jumpTo(move: number): void {
+    this.#restart(() => this.#playback.jumpTo(move));
+  }
+
   /** An edited rule stays, on a new cluster. */
   reset(): void {
     this.#restart(() => {
