@@ -1,74 +1,86 @@
-import type { FigureFrame, PanelFrame } from '../../../labs/host/protocol/figure.ts';
+import type { FigureFrame, FigureRecording } from '../../../labs/host/protocol/figure.ts';
+import type { PanelFrame } from '../../../labs/host/protocol/figure.ts';
 import { formatSeconds } from '../../ui/format-clock.ts';
 import { spansOf, type Period, type Strip } from '../../ui/strips/strip.ts';
 import Strips from '../../ui/strips/Strips.tsx';
-import type { Declared } from './layouts.ts';
 
 const NAMES = { api: 'kubectl', app: 'The shop' };
 /** How much a comparison shows of the time before the latest move. */
 const LEAD_US = 2_000_000;
 
 interface Props {
-  figure: Declared;
+  figure: FigureRecording;
   frame: FigureFrame;
   /** The moment that the reader is looking back at. */
   atUs?: number | undefined;
   onSeek?: (atUs: number | undefined) => void;
 }
 
-/**
- * Only where time is the point: a strip of one client's results, and when each milestone came.
- * Several panels are compared instead, by how long their requests have failed since the last move.
- */
-export default function FigureTimes({ atUs, figure, frame, onSeek }: Props) {
-  const { atUs: untilUs = 0, milestones = [], strip } = frame.panels[0] ?? {};
-  const times = milestones.map(({ label, seconds }) => ({
-    label,
-    value: seconds === undefined ? undefined : formatSeconds(seconds * 1_000_000),
-  }));
-  if (!strip) return <Times times={times} pending="not yet" />;
+/** Only where time is the point: a strip of one client's results, and when each milestone came. */
+export default function FigureTimes(props: Props) {
+  const { atUs, frame, onSeek } = props;
+  if (frame.panels[1]?.strip) return <Comparison {...props} />;
 
-  const strips = frame.panels.map((panel, at) => ({
-    name: figure.panels[at]!.title ?? NAMES[strip.monitor],
-    changes: alignChanges(panel, untilUs),
-  }));
-  const isCompared = strips.length > 1;
-  const movedUs = strip.marks.at(-1)?.atUs ?? strip.fromUs;
-  const fromUs = isCompared ? Math.max(strip.fromUs, movedUs - LEAD_US) : strip.fromUs;
-  const outages = strips.map((one) => measureOutage(one, { fromUs: movedUs, untilUs }));
+  const { atUs: untilUs = 0, milestones = [], strip } = frame.panels[0] ?? {};
   return (
     <>
-      <div class="q-demo-strips">
-        <Strips
-          strips={strips}
-          marks={strip.marks}
-          period={{ fromUs, untilUs }}
-          atUs={atUs}
-          onSeek={onSeek}
-          formatTime={(us) => formatSeconds(us - fromUs)}
-        />
-      </div>
-      <Times times={isCompared ? outages : times} pending={isCompared ? 'ongoing' : 'not yet'} />
+      {strip && (
+        <div class="q-demo-strips">
+          <Strips
+            strips={[{ name: NAMES[strip.monitor], changes: strip.changes }]}
+            marks={strip.marks}
+            period={{ fromUs: strip.fromUs, untilUs }}
+            atUs={atUs}
+            onSeek={onSeek}
+            formatTime={(us) => formatSeconds(us - strip.fromUs)}
+          />
+        </div>
+      )}
+      {milestones.length > 0 && (
+        <dl class="q-demo-times">
+          {milestones.map(({ label, seconds }) => (
+            <div key={label} data-reached={seconds !== undefined}>
+              <dt>{label}</dt>
+              <dd>{seconds === undefined ? 'not yet' : formatSeconds(seconds * 1_000_000)}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
     </>
   );
 }
 
-interface Time {
-  readonly label: string;
-  readonly value: string | undefined;
-}
-
-function Times({ pending, times }: { pending: string; times: readonly Time[] }) {
-  if (times.length === 0) return null;
+/**
+ * A strip for each panel, with how long its requests have failed since the latest move. That has
+ * its button's name, because a control acts on a different host in each cluster.
+ */
+function Comparison({ atUs, figure: { clips, experiment, panels }, frame, onSeek }: Props) {
+  const { atUs: untilUs, strip } = frame.panels[0]!;
+  const strips = frame.panels.map((panel, at) => ({
+    name: panels[at]!.title!,
+    changes: alignChanges(panel, untilUs),
+  }));
+  const clip = clips.findLastIndex(({ uses }) => uses.every((use) => use.atUs <= untilUs));
+  const move = experiment[clip - 1];
+  const movedUs = clips[clip]!.uses.at(-1)?.atUs ?? strip!.fromUs;
+  const fromUs = Math.max(strip!.fromUs, movedUs - LEAD_US);
   return (
-    <dl class="q-demo-times">
-      {times.map(({ label, value }) => (
-        <div key={label} data-reached={value !== undefined}>
-          <dt>{label}</dt>
-          <dd>{value ?? pending}</dd>
-        </div>
-      ))}
-    </dl>
+    <div class="q-demo-strips is-compared">
+      <Strips
+        strips={strips}
+        marks={move ? [{ atUs: movedUs, kind: 'fault', label: '', text: move.label }] : []}
+        period={{ fromUs, untilUs }}
+        atUs={atUs}
+        onSeek={onSeek}
+        formatTime={(us) => formatSeconds(us - fromUs)}
+      />
+      {move && <p aria-hidden="true">{move.label}</p>}
+      <dl class="q-demo-outages">
+        {strips.map((one) => (
+          <Outage key={one.name} strip={one} period={{ fromUs: movedUs, untilUs }} />
+        ))}
+      </dl>
+    </div>
   );
 }
 
@@ -77,15 +89,19 @@ function alignChanges({ atUs, strip }: PanelFrame, nowUs: number): Strip['change
   return strip!.changes.map((change) => ({ ...change, atUs: change.atUs + nowUs - atUs }));
 }
 
-/** It has no value while requests are still failing. */
-function measureOutage(strip: Strip, period: Period): Time {
+function Outage({ period, strip }: { period: Period; strip: Strip }) {
   const spans = spansOf(strip, period);
   const failedUs = spans
     .filter(({ level }) => level !== 'up')
     .reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
-  const isOver = spans.at(-1)!.level === 'up';
-  return { label: `${strip.name}: errors`, value: isOver ? describe(failedUs) : undefined };
+  const isFailing = strip.changes.at(-1)!.level !== 'up';
+  return (
+    <div data-failed={isFailing || failedUs > 0}>
+      <dt class="sr-only">{strip.name}</dt>
+      <dd>{isFailing ? 'still failing' : describe(failedUs)}</dd>
+    </div>
+  );
 }
 
 const describe = (us: number): string =>
-  us === 0 ? 'none' : `for ${Math.max(1, Math.round(us / 1_000_000))} s`;
+  us === 0 ? 'no errors' : `errors for ${Math.max(1, Math.round(us / 1_000_000))} s`;
