@@ -2,8 +2,8 @@
 import { exactly, hasQuorum, none, some, type Fact } from '../observers/account/facts.ts';
 import type { ComponentName } from '../observers/state/state-shape.ts';
 import { allHostsOn, apiFails, apiIsUnsettled, apiMayFail } from './common-facts.ts';
-import { usesEveryServer } from './common-facts.ts';
-import type { Demo, Move, Switch } from './demo.ts';
+import { listsDeadServer, usesEveryServer } from './common-facts.ts';
+import type { Button, Demo, Move, Switch } from './demo.ts';
 import type { Figure, FigurePhase } from './figure.ts';
 import { componentSwitch, move, powerSwitches } from './switches.ts';
 
@@ -12,23 +12,48 @@ function powerSwitch(id: string, host: string): Switch {
   return { ...powerSwitches(host)[0]!, id };
 }
 
-function checkEvery(seconds: number): string[] {
-  const edit = `sed -i 's/inter [0-9]*s/inter ${seconds}s/' /etc/haproxy/haproxy.cfg`;
-  return [`ssh lb "${edit} && systemctl restart haproxy"`];
+/**
+ * The kubelet takes a moment to act. The wait isn't shown, so a press never leaves the previous
+ * result's sentence beside a component that's stopping.
+ */
+function stopSwitch(...where: Parameters<typeof componentSwitch>): Switch {
+  const [, , machine, unit] = where;
+  return { ...componentSwitch(...where), off: [{ kind: 'stop', machine, unit }, 'sleep 1'] };
 }
 
+function checkEvery(seconds: number): Button {
+  const edit = `sed -i 's/inter [0-9]*s/inter ${seconds}s/' /etc/haproxy/haproxy.cfg`;
+  return {
+    id: `checks-${seconds}`,
+    label: `Health checks every ${seconds} s`,
+    press: [`ssh lb "${edit} && systemctl restart haproxy"`],
+  };
+}
+
+/** A stopped API server drains its watches for a minute, and can't start again before that. */
+const waitForExit: Button = { id: 'wait', label: 'Wait for it to exit', press: ['sleep 45'] };
+
+const USUAL_CHECK_S = 2;
+const OTHER_CHECKS_S = [1, 5, 10];
+
+/** The figure's menu lists each failure by its label, in two columns. */
 const EXPERIMENT: readonly Move[] = [
   move('member-1', 'Stop one etcd member'),
   move('member-2', 'Stop a second member'),
   { uses: ['member-1', 'member-2'], label: 'Start both members' },
-  move('node-1', 'Switch off cp-1'),
-  move('node-2', 'Switch off cp-2'),
+  move('node-1', 'Switch off one node'),
+  move('node-2', 'Switch off a second node'),
   { uses: ['node-1', 'node-2'], label: 'Restore the power' },
   move('api-1', 'Stop one API server'),
   move('api-2', 'Stop a second API server'),
   { uses: ['api-1', 'api-2'], label: 'Start both API servers' },
-  { uses: ['fast-checks', 'api-1'], label: 'Stop a server, with 10 s checks' },
-  { uses: ['api-1', 'fast-checks'], label: 'Start it, with 2 s checks' },
+  ...OTHER_CHECKS_S.flatMap((seconds) => [
+    { uses: [`checks-${seconds}`, 'api-1'], label: `Stop a server, with ${seconds} s checks` },
+    {
+      uses: [waitForExit.id, 'api-1', `checks-${USUAL_CHECK_S}`],
+      label: `Start it, with ${USUAL_CHECK_S} s checks`,
+    },
+  ]),
   move('load-balancer', 'Switch off the load balancer'),
   move('load-balancer', 'Switch on the load balancer'),
 ];
@@ -42,17 +67,13 @@ function declareDemo(id: string, cluster: string, memberHost: string, goal: stri
     setup: ['kubectl get nodes'],
     controls: [
       ...[1, 2].flatMap((n) => [
-        componentSwitch(`member-${n}`, `etcd member ${n}`, `${memberHost}-${n}`, 'etcd'),
-        componentSwitch(`api-${n}`, `API server on cp-${n}`, `cp-${n}`, 'kube-apiserver'),
+        stopSwitch(`member-${n}`, `etcd member ${n}`, `${memberHost}-${n}`, 'etcd'),
+        stopSwitch(`api-${n}`, `API server on cp-${n}`, `cp-${n}`, 'kube-apiserver'),
         powerSwitch(`node-${n}`, `cp-${n}`),
       ]),
       powerSwitch('load-balancer', 'lb'),
-      {
-        id: 'fast-checks',
-        label: 'Health checks every 2 s instead of every 10 s',
-        off: () => checkEvery(10),
-        on: () => checkEvery(2),
-      },
+      ...[USUAL_CHECK_S, ...OTHER_CHECKS_S].map(checkEvery),
+      waitForExit,
     ],
     experiment: EXPERIMENT,
     draws: { type: 'members', traffic: ['api'] },
@@ -88,8 +109,8 @@ export const sameFailures: Figure = {
   ],
   phases: [
     {
-      asserts: inBoth(apiFails, some('host', { name: 'lb', isOn: false })),
-      text: '**Both APIs are unreachable.** Neither topology protects you from losing your only load balancer.',
+      asserts: inBoth(apiFails, everyServerRuns, some('host', { name: 'lb', isOn: false })),
+      text: '**`kubectl` fails in both**, although every API server runs. Neither topology protects the load balancer.',
     },
     {
       asserts: inBoth(apiFails, stopped(2, 'etcd'), hasQuorum(false), serving(0)),
@@ -99,6 +120,15 @@ export const sameFailures: Figure = {
       asserts: inBoth(apiMayFail, stopped(2, 'etcd'), hasQuorum(false)),
       text: '**etcd has lost its quorum in both**, so every API server starts to fail its health checks.',
       speed: 3,
+    },
+    {
+      // The second member has closed its client port, so cp-2 fails while it's still in use.
+      asserts: [
+        [apiIsUnsettled, stopped(1, 'etcd'), serving(2), hasQuorum(true)],
+        [stopped(1, 'etcd'), hasQuorum(true)],
+      ],
+      text: '**The second member is shutting down.** It votes until it exits, so both still have a quorum.',
+      speed: 2,
     },
     {
       asserts: [[apiIsUnsettled, everyServerRuns], [everyServerRuns]],
@@ -123,7 +153,7 @@ export const sameFailures: Figure = {
     {
       asserts: [
         [apiFails, nodesOff(2), hasQuorum(false)],
-        [apiIsUnsettled, nodesOff(2)],
+        [apiIsUnsettled, nodesOff(2), hasQuorum(true), listsDeadServer],
       ],
       text: '**The stacked cluster has lost its quorum.** The external one hasn’t, but its load balancer still tries cp-2.',
       speed: 2,
@@ -138,7 +168,7 @@ export const sameFailures: Figure = {
     },
     {
       asserts: inBoth(stopped(1, 'kube-apiserver'), serving(2)),
-      text: '**Both carry on with two API servers**, after three failed health checks.',
+      text: '**Both carry on with two API servers.** The third was dropped after three failed health checks.',
     },
     {
       ...FAILING_OVER,
@@ -154,7 +184,7 @@ export const sameFailures: Figure = {
     },
     {
       asserts: inBoth(apiMayFail),
-      text: '**The change is taking effect.** An API server gets requests only while it passes its health checks.',
+      text: '**The clusters are recovering.** The load balancer takes an API server back once it passes its health checks.',
       speed: 4,
     },
   ],

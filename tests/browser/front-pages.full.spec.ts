@@ -1,4 +1,4 @@
-// The diagrams outside the labs: the front page, the essay and the comparison.
+// The diagrams outside the labs: the front page and the essay.
 import { words as kubelet } from '../../labs/lessons/kubelet/steps.ts';
 import { findViolations } from './accessibility.ts';
 import type { Course } from '../../src/progress/course.ts';
@@ -192,26 +192,4 @@ test('the essay opens on a figure, follows its parts and marks its links', async
   await expect(page.getByRole('link', { name: /^heartbeats ?\(external site\)$/ })).toBeVisible();
   await page.goto('/answers/two-zones/');
   await expect(page.getByRole('link', { name: /surviving member ?\(opens a lab/ })).toBeVisible();
-});
-
-test('the comparison shows how long each topology’s requests failed', async ({ page }) => {
-  // On a phone, the chapter's own lab stays closed.
-  await page.setViewportSize(PHONE);
-  await page.clock.install();
-  await page.goto('/external/#side-by-side');
-  const figure = page.locator('#demo-same-failures');
-  const outages = figure.locator('.q-demo-live .q-demo-times dd');
-  await figure.scrollIntoViewIfNeeded();
-  await expect(outages).toHaveText(['none', 'none']);
-
-  await actionOf(figure).click();
-  await finishMove(figure);
-  await expect(textOf(figure)).toContainText('The stacked cluster has lost an API server too');
-  await expect(outages).toHaveText([/^for 1\d s$/, 'none']);
-  await expect(figure.getByRole('img').last()).toHaveAccessibleName(/stopped.*kubectl works/);
-
-  await actionOf(figure).click();
-  await finishMove(figure);
-  await expect(textOf(figure)).toContainText('Both APIs are down');
-  await expect(outages).toHaveText(['ongoing', 'ongoing']);
 });

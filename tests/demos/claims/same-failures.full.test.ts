@@ -81,7 +81,7 @@ test('less frequent health checks make an outage longer', async () => {
     return errors;
   };
   const often = stopServer(7);
-  use(run, 'fast-checks');
+  use(run, 'checks-10');
   expect(shell(run, 'ssh lb cat /etc/haproxy/haproxy.cfg').output).toContain('inter 10s fall 3');
   expect(often).toBeGreaterThan(0);
   expect(stopServer(31)).toBeGreaterThan(3 * often);
