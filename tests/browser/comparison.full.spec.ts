@@ -12,6 +12,7 @@ async function open(page: Page, viewport = PHONE): Promise<Locator> {
   await page.goto('/external/#side-by-side');
   const figure = page.locator('#demo-same-failures');
   await figure.scrollIntoViewIfNeeded();
+  await expect(figure).toHaveAttribute('data-state', 'open');
   return figure;
 }
 
