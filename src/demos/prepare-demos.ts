@@ -51,7 +51,13 @@ export function prepareDemos(): void {
     },
     { rootMargin: NEAR },
   );
+  // A chapter shows one page at a time, and only the figure's page needs the whole screen.
+  const sizes = new ResizeObserver(() => {
+    const areHidden = roots.every((root) => root.offsetHeight === 0);
+    document.documentElement.toggleAttribute('data-demos-hidden', areHidden);
+  });
   for (const root of roots) {
+    sizes.observe(root);
     observer.observe(root);
     root.addEventListener('click', (event) => handleClick(root, event));
   }
