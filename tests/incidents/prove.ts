@@ -1,8 +1,11 @@
 /* The tests that every cause must pass. */
 import { describe, expect, test } from 'vitest';
+import { listExpectations } from '../../labs/host/incident/check.ts';
 import type { Sample } from '../../labs/host/protocol/incident.ts';
 import { findDistraction } from '../../labs/incidents/distractions.ts';
 import type { Impact } from '../../labs/incidents/incident.ts';
+import { explainFalseFacts } from '../../labs/observers/account/explain-facts.ts';
+import { observeScenes } from '../../labs/observers/history/whole-scene.ts';
 import { observeCluster } from '../../labs/observers/state/index.ts';
 import { drawView } from '../../src/diagram/index.ts';
 import { isHighlighted } from '../../src/diagram/subjects.ts';
@@ -44,11 +47,23 @@ export function proveReferenceFix(attempt: Attempt, unattendedSeconds: number): 
     expect(downtimeSeconds, 'downtime blamed on the reader').toEqual({ customers: 0, api: 0 });
   }
   attempt.apply(run.scenario.cause.fix);
-  expect(attempt.check(), 'after the reference fix').toMatch(/^passed: /);
+  expect(explainFailedFix(attempt)).toBe('');
   expect(run.check.brokenLines, 'restart and shortcut lines with an error').toEqual([]);
   proveDistraction(attempt);
   const { causeNumber, incident } = run.scenario;
   if (causeNumber === 1 && !incident.id.startsWith('team/')) proveUsefulCommands(attempt);
+}
+
+/** Runs the check, and tells the incident's author why it didn't pass. Returns '' if it did. */
+export function explainFailedFix(attempt: Attempt): string {
+  const verdict = attempt.check();
+  if (verdict.startsWith('passed: ')) return '';
+  const scene = observeScenes(attempt.session.cluster, attempt.readState)();
+  const facts = listExpectations(attempt.run.scenario).flatMap((expectation) =>
+    'asserts' in expectation ? expectation.asserts : [],
+  );
+  const lines = ['The incident is still open after its `fix`.', `The reader sees: ${verdict}`];
+  return [...lines, ...explainFalseFacts(scene, facts)].join('\n');
 }
 
 /** The fix has passed with the distraction still in place, so it's harmless. */

@@ -1,10 +1,14 @@
 /* A demo is recorded without type checks, and a mistake would be recorded along with the rest. */
 import type { ControlAction, Demo } from '../../demos/demo.ts';
+import { findPlayground } from '../../lessons/playground/lesson.ts';
 import { checkFacts } from '../../observers/account/check-facts.ts';
 import { commandOf, parseWait, type Action } from '../../topology/action.ts';
 import { checkActions } from '../../topology/check-action.ts';
 import { checkUnits } from '../../topology/check-names.ts';
 import type { Session } from '../session.ts';
+
+/** Demos on different clusters share phases. These playgrounds have every host that any can have. */
+const LARGEST = ['external-7-7-9', 'stacked-7-9-vip'];
 
 /** @throws for a mistake in a phase's facts */
 export function assertPhases(demo: Demo): void {
@@ -12,8 +16,9 @@ export function assertPhases(demo: Demo): void {
   if (demo.phases.some((phase) => 'run' in phase)) {
     fail(demo, "a phase can't have `run`, because it’s chosen anew for each frame. Use `asserts`");
   }
-  // Demos on different clusters share phases, so any host's name may be right.
-  const mistake = checkFacts(demo.phases.flatMap(({ asserts }) => asserts));
+  const hosts = LARGEST.flatMap((name) => findPlayground(`playground/${name}`)!.topology.machines);
+  const facts = demo.phases.flatMap(({ asserts }) => asserts);
+  const mistake = checkFacts(facts, [...new Set(hosts.map(({ name }) => name))]);
   if (mistake !== undefined) fail(demo, `in a phase, ${mistake}`);
 }
 

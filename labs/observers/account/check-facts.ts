@@ -1,4 +1,6 @@
 /* Validates an author's facts at run time. A misspelled one could otherwise hold forever. */
+import type { MachineRole } from '../../topology/spec.ts';
+import type { ComponentState } from '../state/state-shape.ts';
 import type { Fact } from './facts.ts';
 import type { SubjectKind, Subjects } from './subjects.ts';
 
@@ -46,20 +48,60 @@ const FIELDS: { readonly [Kind in SubjectKind]: Fields<Kind> } = {
   copy: { host: 'host', ...other('role', 'fields', 'version', 'isAlone') },
 };
 
+/** A record makes the compiler report any value that's missing. */
+const valuesOf = <Value extends string>(all: Record<Value, 'other'>): string[] => Object.keys(all);
+
+const HOST_ROLES = valuesOf<MachineRole>(
+  other('workstation', 'control-plane', 'worker', 'etcd', 'balancer'),
+);
+const STATUSES = valuesOf<ComponentState['status']>(
+  other('running', 'starting', 'crashing', 'stopped', 'frozen', 'off', 'absent'),
+);
+
+/** The fields that have a fixed set of values, as `SUBJECT.FIELD`. */
+const CHOICES: Readonly<Record<string, readonly string[]>> = {
+  'host.role': HOST_ROLES,
+  'node.role': HOST_ROLES,
+  'component.status': STATUSES,
+  'component.localApiServer': STATUSES,
+  'component.name': valuesOf<ComponentState['name']>({
+    ...other('etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'),
+    ...other('kubelet', 'containerd', 'kube-proxy', 'haproxy', 'keepalived'),
+  }),
+  'component.role': valuesOf<NonNullable<ComponentState['role']>>(
+    other('leader', 'follower', 'learner', 'standby'),
+  ),
+  'component.problem': valuesOf<NonNullable<ComponentState['problem']>>({
+    ...other('shutting down', 'stopping', 'no image', 'config error', 'cert expired'),
+    ...other('no leader', 'NOSPACE', 'other cluster', 'removed', 'wiped'),
+    ...other('not ready', 'no backends', 'no runtime', 'no CNI config', 'no CNI yet'),
+  }),
+};
+
+/** The other subjects are read from Kubernetes. */
+const IN_ETCD_LABS: readonly SubjectKind[] = ['host', 'etcd', 'faultyLink', 'closedPort'];
+
 const TARGETS: readonly string[] = ['api', 'app', 'dns'];
 const VERDICTS: readonly string[] = ['works', 'fails', 'unsettled'];
 
-/**
- * Returns the first mistake as a sentence without its full stop.
- *
- * @param hosts without them, any name is accepted, as for text that several clusters share
- */
-export function checkFacts(facts: readonly Fact[], hosts?: readonly string[]): string | undefined {
+/** Returns the first mistake as a sentence without its full stop. */
+export function checkFacts(facts: readonly Fact[], hosts: readonly string[]): string | undefined {
   if (!Array.isArray(facts)) return '`asserts` must be a list of facts';
   return facts.map((fact: Fact) => checkFact(fact, hosts)).find(Boolean);
 }
 
-function checkFact(fact: Fact, hosts: readonly string[] | undefined): string | undefined {
+/** For valid facts in a lab that has only etcd. */
+export function checkEtcdFacts(facts: readonly Fact[]): string | undefined {
+  const all = facts.flatMap(function flatten(fact): Fact[] {
+    return fact.kind === 'any' ? fact.facts.flatMap(flatten) : [fact];
+  });
+  const subjects = all.flatMap((fact) => (fact.kind === 'count' ? fact.subject : []));
+  const absent = subjects.find((subject) => !IN_ETCD_LABS.includes(subject));
+  if (absent === undefined) return undefined;
+  return `a lab without Kubernetes has no subject '${absent}'. Use one of: ${IN_ETCD_LABS.join(', ')}`;
+}
+
+function checkFact(fact: Fact, hosts: readonly string[]): string | undefined {
   switch (fact?.kind) {
     case 'quorum':
     case 'power-for-quorum':
@@ -83,7 +125,7 @@ function checkFact(fact: Fact, hosts: readonly string[] | undefined): string | u
 function checkCount(
   subject: SubjectKind,
   where: object,
-  hosts: readonly string[] | undefined,
+  hosts: readonly string[],
 ): string | undefined {
   if (!Object.hasOwn(FIELDS, subject)) {
     return `there's no subject '${subject}'. Use one of: ${Object.keys(FIELDS).join(', ')}`;
@@ -98,11 +140,12 @@ function checkCount(
     if (isFlag && [wanted].flat().some((value) => typeof value === 'string')) {
       return `\`${field}\` must be true or false, without quotes`;
     }
-    if (fields[field] !== 'host' || hosts === undefined) continue;
-    const unknown = [wanted].flat().find((host) => host !== undefined && !hosts.includes(host));
-    if (unknown !== undefined) {
-      return `there's no host '${unknown}'. The hosts are ${hosts.join(', ')}`;
-    }
+    const choices = fields[field] === 'host' ? hosts : CHOICES[`${subject}.${field}`];
+    const unknown = [wanted].flat().find((one) => one !== undefined && !choices?.includes(one));
+    if (choices === undefined || unknown === undefined) continue;
+    return choices === hosts
+      ? `there's no host '${unknown}'. The hosts are ${hosts.join(', ')}`
+      : `a ${subject}'s \`${field}\` can't be '${unknown}'. Use one of: ${choices.join(', ')}`;
   }
   return undefined;
 }

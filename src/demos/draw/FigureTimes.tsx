@@ -95,13 +95,19 @@ function Outage({ period, strip }: { period: Period; strip: Strip }) {
     .filter(({ level }) => level !== 'up')
     .reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
   const isFailing = strip.changes.at(-1)!.level !== 'up';
+  // After a repair, this is only the end of an outage that an earlier move began.
+  const wasFailing =
+    (strip.changes.findLast(({ atUs }) => atUs < period.fromUs)?.level ?? 'up') !== 'up';
   return (
     <div data-failed={isFailing || failedUs > 0}>
       <dt class="sr-only">{strip.name}</dt>
-      <dd>{isFailing ? 'still failing' : describe(failedUs)}</dd>
+      <dd>{isFailing ? 'still failing' : describe(failedUs, wasFailing)}</dd>
     </div>
   );
 }
 
-const describe = (us: number): string =>
-  us === 0 ? 'no errors' : `errors for ${Math.max(1, Math.round(us / 1_000_000))} s`;
+function describe(failedUs: number, wasFailing: boolean): string {
+  if (failedUs === 0) return 'no errors';
+  const seconds = Math.max(1, Math.round(failedUs / 1_000_000));
+  return `${wasFailing ? 'back after' : 'errors for'} ${seconds} s`;
+}

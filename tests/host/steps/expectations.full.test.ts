@@ -18,6 +18,7 @@ import { toLesson } from '../../../labs/lessons/kit/teams/team.ts';
 import type { Fact } from '../../../labs/observers/account/facts.ts';
 import { incident as template } from '../../../scripts/generate/new/incident.ts';
 import { Attempt, codeFor } from '../../incidents/attempt.ts';
+import { explainFailedFix } from '../../incidents/prove.ts';
 import { explainUnpassedStep } from '../../lessons/selected-lessons.ts';
 import { tryVariants } from '../../lessons/tasks/try-variants.ts';
 
@@ -209,9 +210,24 @@ describe('in a step', () => {
     [asserting(course.none('node', { ready: false } as never)), "'node' has no `ready`"],
     [asserting(course.none('pod', { node: ['cp-1', 'wroker-1'] })), "there's no host 'wroker-1'"],
     [asserting(course.some('node', { isReady: 'True' } as never)), 'must be true or false'],
+    [asserting(course.none('component', { name: 'kube-schedular' as never })), 'one of: etcd, '],
+    [asserting(course.none('component', { status: 'stoped' as never })), "can't be 'stoped'"],
+    [asserting(course.none('host', { role: 'master' as never })), 'workstation, control-plane'],
     [asserting(course.requests('api', 'fail' as never)), 'at least one of: works'],
   ])('a mistake is named: %#', (task, message) => {
     expect(findFault(labOf(task))).toContain(message);
+  });
+
+  test('a lab without Kubernetes refuses a subject that it would never find', () => {
+    const inEtcdLab = (fact: Fact): string => {
+      const lab = labOf(asserting(fact));
+      const words = { ...lab.words, profile: 'etcd' as const };
+      return findFault({ ...lab, words, topology: course.etcdTopology(3) });
+    };
+    expect(inEtcdLab(course.none('component', { isOn: false }))).toContain(
+      "no subject 'component'",
+    );
+    expect(inEtcdLab(course.none('host', { isOn: false }))).toBe('');
   });
 
   test.each([
@@ -253,6 +269,7 @@ describe('in a demo', () => {
     [{ phases: [{ run: 'true', text: 'A.' }] }, "a phase can't have `run`"],
     [{ setup: ['kubectl aply'] }, '`kubectl aply` exited with code 1'],
     [{ phases: [{ asserts: [course.some('node', { ready: true } as never)] }] }, 'no `ready`'],
+    [{ phases: [{ asserts: [course.none('host', { name: 'wroker-1' })] }] }, "no host 'wroker-1'"],
   ])('a mistake is named: %#', async (change, message) => {
     await expect(DemoRun.open({ ...demo, ...(change as object) }, parts)).rejects.toThrow(message);
   });
@@ -274,6 +291,9 @@ describe('in an incident', () => {
     expect(findProblem(incident)).toBeUndefined();
     const attempt = await Attempt.open(incident, codeFor(incident, 0));
     expect(attempt.check()).toBe(`failed: ${isUncordoned.otherwise}`);
+    expect(explainFailedFix(attempt)).toContain(
+      "False: none('node', { isCordoned: true })\nFound: 1",
+    );
     const [uncordon, mark] = attempt.run.brief.fix;
     attempt.apply([uncordon!]);
     expect(attempt.check()).toBe(`failed: ${isMarked.otherwise}`);

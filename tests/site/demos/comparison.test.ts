@@ -1,6 +1,9 @@
 // The recording of the comparison on /external/: its menu, and its sentence beside its picture.
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import type { FigureFrame } from '../../../labs/host/protocol/figure.ts';
+import FigureTimes from '../../../src/demos/draw/FigureTimes.tsx';
 import { listShortcuts, listStills, Playback } from '../../../src/demos/play/playback.ts';
 import { demoFigure } from '../../../src/figures/scenes/scenes.ts';
 
@@ -53,6 +56,15 @@ test('a quorum that depends on a stopping member is explained, and only then', (
   const explained = frames.map(({ text }) => text.includes('It votes until it exits'));
   expect(explained).toContain(true);
   expect(explained).toEqual(frames.map(isBorrowed));
+});
+
+test('a repair shows how long the recovery took, and a failure how long its errors lasted', () => {
+  const timesAfter = (label: string): string => {
+    const move = figure.experiment.findIndex((one) => one.label === label);
+    return render(h(FigureTimes, { figure, frame: clips[move + 1]!.at(-1)! }));
+  };
+  expect(timesAfter('Start both members')).toMatch(/back after \d+ s.*back after \d+ s/);
+  expect(timesAfter('Stop one API server')).toMatch(/errors for \d+ s.*errors for \d+ s/);
 });
 
 test('no failure is called a recovery', () => {

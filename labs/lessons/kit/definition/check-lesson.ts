@@ -1,5 +1,5 @@
 import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../../../topology/generations.ts';
-import { checkFacts } from '../../../observers/account/check-facts.ts';
+import { checkEtcdFacts, checkFacts } from '../../../observers/account/check-facts.ts';
 import { checkActions } from '../../../topology/check-action.ts';
 import { checkHighlight, checkUnits } from '../../../topology/check-names.ts';
 import { checkExpectation, type Expectation } from './expectation.ts';
@@ -88,6 +88,17 @@ function checkNotation(
     const mistakes = expectations.map((one) => checkExpectation(one as Expectation, hosts));
     const mistake = mistakes.find(Boolean);
     if (mistake !== undefined) return `In the check of the task '${id}', ${mistake}.`;
+  }
+  return topology.profile === 'etcd' ? checkEtcdSteps(declared) : '';
+}
+
+function checkEtcdSteps(steps: NonNullable<Lesson['declared']>): string {
+  for (const { asserts = [], clearestWith = [], id, tasks } of steps) {
+    const inTasks = tasks
+      .flatMap(({ check }) => check)
+      .flatMap((check) => ('asserts' in check ? check.asserts : []));
+    const mistake = checkEtcdFacts([...asserts, ...clearestWith, ...inTasks]);
+    if (mistake !== undefined) return `In the step '${id}', ${mistake}.`;
   }
   return '';
 }
