@@ -214,7 +214,7 @@ function causeRules(cause: Cause, hosts: readonly string[]): Rule[] {
     ...(cause.restart ? [listRule('restart.run', cause.restart.run)] : []),
     ...restartRules(listOf(cause.restart?.run), anyHost),
     ...checkRules(cause, anyHost),
-    [Array.isArray(wrongFixes), '`wrongFixes` must be a list'],
+    [Array.isArray(wrongFixes), '`wrongFixes` must be a list, which may be empty'],
     ...listOf(wrongFixes).map(({ verdict }) => oneOf('wrongFixes.verdict', verdict, VERDICTS)),
     ...listOf(wrongFixes).map(({ run }) => listRule('wrongFixes.run', run)),
     [listOf(cause.otherFixes).every(Array.isArray), 'each entry of `otherFixes` must be a list'],

@@ -46,6 +46,9 @@ if (process.argv.slice(2).some((arg) => isMarkdownPath(arg) || (!name && isFolde
   );
 } else if (findFault(findLesson(name)) !== '') {
   console.error(`✗ The lab ${name} is invalid. ${findFault(findLesson(name))}`);
+  console.error(
+    `Its files are in ${name.startsWith('team/') ? name.replace('/', '/labs/') : `labs/lessons/${name}`}/.`,
+  );
   process.exitCode = 1;
 } else {
   const ofSteps = findLesson(name).words.steps.length > 0 ? ['any-state.full'] : [];

@@ -8,6 +8,7 @@ import { findLesson } from '../../labs/lessons/index.ts';
 import type { ChecklistTask } from '../../labs/lessons/kit/definition/steps.ts';
 import { teamPages } from '../../src/curriculum/team-folder.ts';
 import { pageFiles, readPageSource } from '../../src/curriculum/page-files.ts';
+import { assertRunProps } from '../../src/document/run/run-props.ts';
 
 /** The props of a `<Run>` tag. See src/document/run/Run.astro. */
 export interface RunTag {
@@ -113,6 +114,7 @@ export function readChapter(file: string, text: string): Chapter {
   if (actions.length !== tags) {
     throw new Error(`${file}: ${tags} tags Run or Fault, of which ${actions.length} can be read`);
   }
+  for (const action of actions) if ('run' in action) assertRunProps(file, action.run);
   const lab = labOf(text);
   const taskSetup = readActions(/^## Your turn$(.*?)^## /ms.exec(text)?.[1] ?? '');
   const markedSteps = [...text.matchAll(/<Step\s+id=["']([^"']+)/g)].map(([, id]) => id!);

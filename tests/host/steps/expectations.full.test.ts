@@ -19,6 +19,7 @@ import type { Fact } from '../../../labs/observers/account/facts.ts';
 import { incident as template } from '../../../scripts/generate/new/incident.ts';
 import { Attempt, codeFor } from '../../incidents/attempt.ts';
 import { explainFailedFix } from '../../incidents/prove.ts';
+import { readChapter } from '../../lessons/chapter-text.ts';
 import { explainUnpassedStep } from '../../lessons/selected-lessons.ts';
 import { tryVariants } from '../../lessons/tasks/try-variants.ts';
 
@@ -213,9 +214,22 @@ describe('in a step', () => {
     [asserting(course.none('component', { name: 'kube-schedular' as never })), 'one of: etcd, '],
     [asserting(course.none('component', { status: 'stoped' as never })), "can't be 'stoped'"],
     [asserting(course.none('host', { role: 'master' as never })), 'workstation, control-plane'],
+    [taskOf('a', course.component('kubelet', 'stopped', 'wroker-1')), "no host 'wroker-1'"],
+    [taskOf('a', course.component('kublet', 'stopped', 'worker-1')), 'did you mean `kubelet`?'],
+    [taskOf('a', course.power('off', 'cp-2')), "no host 'cp-2'"],
     [asserting(course.requests('api', 'fail' as never)), 'at least one of: works'],
   ])('a mistake is named: %#', (task, message) => {
     expect(findFault(labOf(task))).toContain(message);
+  });
+
+  test('a misspelled field of `facts` is refused, since any look would then count', () => {
+    expect(() => Reflect.get(course.facts, 'taint')).toThrow('did you mean `taints`?');
+    expect(course.look('nodes/cp-1', course.facts.taints).target).toMatchObject({ kind: 'look' });
+  });
+
+  test('a misspelled prop of a page’s <Run> is refused, since nothing would test its text', () => {
+    const page = '<Run command="ls" print="shop" />\n';
+    expect(() => readChapter('a.mdx', page)).toThrow(/a\.mdx: .*did you mean `prints`\?/);
   });
 
   test('a lab without Kubernetes refuses a subject that it would never find', () => {

@@ -2,7 +2,8 @@ import { checkWrittenFor, isGeneration, LATEST_GENERATION } from '../../../topol
 import { checkEtcdFacts, checkFacts } from '../../../observers/account/check-facts.ts';
 import { checkActions } from '../../../topology/check-action.ts';
 import { checkHighlight, checkUnits } from '../../../topology/check-names.ts';
-import { checkExpectation, type Expectation } from './expectation.ts';
+import type { TaskCheck } from '../tasks/check.ts';
+import { checkExpectation } from './expectation.ts';
 import { checkFocus } from './focus.ts';
 import type { Lesson } from './lesson.ts';
 
@@ -84,12 +85,28 @@ function checkNotation(
     if (mistake !== undefined) return `In the facts of the step '${id}', ${mistake}.`;
   }
   for (const { check, id } of declared.flatMap(({ tasks }) => tasks)) {
-    const expectations = [check].flat().filter((one) => !('judge' in one || 'judgeRun' in one));
-    const mistakes = expectations.map((one) => checkExpectation(one as Expectation, hosts));
+    const mistakes = [check]
+      .flat()
+      .map((one) =>
+        'judge' in one || 'judgeRun' in one
+          ? checkTarget(one, hosts, [topology, words.steps])
+          : checkExpectation(one, hosts),
+      );
     const mistake = mistakes.find(Boolean);
     if (mistake !== undefined) return `In the check of the task '${id}', ${mistake}.`;
   }
   return topology.profile === 'etcd' ? checkEtcdSteps(declared) : '';
+}
+
+function checkTarget({ target }: TaskCheck, hosts: string[], source: unknown): string | undefined {
+  if (target?.kind !== 'power' && target?.kind !== 'component') return undefined;
+  const unknown = target.hosts.find((host) => !hosts.includes(host));
+  if (unknown !== undefined)
+    return `there's no host '${unknown}'. The hosts are ${hosts.join(', ')}`;
+  // Like a signal, this check can be about a container's program.
+  return target.kind === 'component'
+    ? checkUnits([{ kind: 'kill', unit: target.name }], source)
+    : undefined;
 }
 
 function checkEtcdSteps(steps: NonNullable<Lesson['declared']>): string {

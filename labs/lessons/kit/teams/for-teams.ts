@@ -65,7 +65,7 @@ export {
   undoing,
   waitUntil,
 } from '../tasks/kinds/conditions.ts';
-export * as facts from '../tasks/kinds/facts.ts';
+export { facts } from './team-facts.ts';
 export { component, partition, power, reconnected } from '../tasks/kinds/hosts.ts';
 export { look } from '../tasks/kinds/looks.ts';
 export { deployment, exists, gone, pod, replicas, service } from '../tasks/kinds/objects.ts';
