@@ -7,7 +7,7 @@ import { checkActions } from '../../topology/check-action.ts';
 import { checkUnits } from '../../topology/check-names.ts';
 import type { Session } from '../session.ts';
 
-/** Demos on different clusters share phases. These playgrounds have every host that any can have. */
+/** Demos on different clusters share phases. These two have every possible host. */
 const LARGEST = ['external-7-7-9', 'stacked-7-9-vip'];
 
 /** @throws for a mistake in a phase's facts */

@@ -229,7 +229,7 @@ describe('in a step', () => {
 
   test('a misspelled prop of a page’s <Run> is refused, since nothing would test its text', () => {
     const page = '<Run command="ls" print="shop" />\n';
-    expect(() => readChapter('a.mdx', page)).toThrow(/a\.mdx: .*did you mean `prints`\?/);
+    expect(() => readChapter('a.mdx', page)).toThrow(/a\.mdx: <Run> has no prop `print`.* prints,/);
   });
 
   test('a lab without Kubernetes refuses a subject that it would never find', () => {
