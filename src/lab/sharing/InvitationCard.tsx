@@ -31,7 +31,9 @@ export default function InvitationCard({ session }: { session: LabSession }) {
       <h3>{isDemo ? 'Continue from the demo' : 'Someone shared this cluster with you'}</h3>
       <p>
         This replays these actions in a new lab. Your own lab won’t change.
-        {steps.length > 0 && ' Only the steps that you finish yourself count toward your progress.'}
+        {steps.length > 0 &&
+          ' Steps that are already finished count toward your progress only if you then choose ' +
+            '“Make this my lab”.'}
       </p>
       <ol tabIndex={0} aria-label="Actions to replay">
         {actions.map((action, at) => (

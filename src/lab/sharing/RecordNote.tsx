@@ -21,6 +21,7 @@ export default function RecordNote({ session }: { session: LabSession }) {
   const isWarning = needsAttention(note.value);
   // Hold warnings until the restore finishes, since they describe its result.
   if (isWarning && isRestoring) return null;
+  const isOffered = canMakeOwnLab(session);
   const makeOwn = (): void => {
     void load('Part of the lab', import('./make-own-lab.ts')).then((loaded) =>
       loaded?.makeOwnLab(session.recordStore!, session.words),
@@ -31,8 +32,11 @@ export default function RecordNote({ session }: { session: LabSession }) {
       <p ref={text}>
         {isWarning && <strong>Warning: </strong>}
         <CodeText text={note.value} />
+        {isOffered &&
+          session.words.steps.length > 0 &&
+          ' If you make this your lab, its finished steps count toward your progress.'}
       </p>
-      {canMakeOwnLab(session) && (
+      {isOffered && (
         <button type="button" disabled={isRestoring} onClick={makeOwn}>
           Make this my lab
         </button>
