@@ -1,5 +1,5 @@
 /* Reduces Markdown to the plain text, with `code` in backticks, that a step's card can show. */
-import type { Nodes, Root } from 'mdast';
+import type { Nodes, Paragraph, Root } from 'mdast';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { gfmFromMarkdown } from 'mdast-util-gfm';
 import { gfm } from 'micromark-extension-gfm';
@@ -35,13 +35,20 @@ export function plainTextOf(node: Nodes): string {
   return node.children.map(plainTextOf).join(isBlock.includes(node.type) ? ' ' : '');
 }
 
+/** A bold line without a period, such as "5. Save a snapshot", stands for a heading. */
+function isLabel(paragraph: Paragraph): boolean {
+  const { children } = paragraph;
+  const isBold = children.length === 1 && children[0]!.type === 'strong';
+  return isBold && !/[.?!]$/.test(plainTextOf(paragraph));
+}
+
 /**
  * The opening paragraphs, cut short at the end of a sentence if they're long. One that ends in a
  * colon introduces a block, so it's used only if there's no other.
  */
 export function summarize(markdown: string): string {
   const paragraphs = parseText(markdown)
-    .children.filter(({ type }) => type === 'paragraph')
+    .children.filter((node) => node.type === 'paragraph' && !isLabel(node))
     .map((paragraph) => plainTextOf(paragraph).trim());
   const complete = paragraphs.filter((paragraph) => !paragraph.endsWith(':'));
   const text = complete.join(' ') || (paragraphs[0] ?? '').replace(/:$/, '.');

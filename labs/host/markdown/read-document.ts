@@ -62,11 +62,19 @@ function describeForCard(file: MarkdownLab): LessonText {
     ...step,
     title: step.title === file.title ? title : flattenTitle(step.title),
     text: (
-      remind(file.steps[at]!.prerequisite) + summarize(file.isIncident ? file.opening : step.text)
+      remind(file.steps[at]!.prerequisite) +
+      (file.isIncident ? summarize(file.opening) : describeTask(step.text))
     ).trim(),
     hints: step.hints.map(flatten),
   }));
   return { ...words, title, summary: summarize(file.opening), steps };
+}
+
+/** A runbook's paragraphs comment on its blocks, so they make no sense without them. */
+function describeTask(markdown: string): string {
+  return /^\*\*Expect\*\*/m.test(markdown)
+    ? 'Follow this step’s text, and compare each command’s output with what it says to expect.'
+    : summarize(markdown);
 }
 
 function flatten(markdown: string): string {

@@ -1,6 +1,7 @@
 import { frame } from '../../chapter/frame/frame.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import CodeText from '../../ui/CodeText.tsx';
+import { describeWhatsLeft } from './progress-text.ts';
 
 interface Props {
   session: LabSession;
@@ -20,7 +21,7 @@ export default function AllDone({ session, next }: Props) {
       <h3>{hasUnchecked ? 'Every check has passed.' : heading}</h3>
       <div class="q-step-body">
         <p class="q-step-text">
-          Keep experimenting with this cluster, or move on.{' '}
+          {describeWhatsLeft(frame.steps)}{' '}
           {next !== undefined && <a href={next.href}>Next: {next.label}</a>}
         </p>
         <p class="q-step-state is-passed">

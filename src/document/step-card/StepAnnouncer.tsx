@@ -1,8 +1,10 @@
 import { useSignalEffect } from '@preact/signals';
 import { useRef } from 'preact/hooks';
+import { frame } from '../../chapter/frame/frame.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { nextOpenStep } from '../../lab/session/step-navigator.ts';
 import { announce } from '../../ui/announce.ts';
+import { describePassed } from './progress-text.ts';
 
 /** Announces each passed step, and the next one, to screen readers. */
 export default function StepAnnouncer({ session }: { session: LabSession }) {
@@ -17,11 +19,10 @@ export default function StepAnnouncer({ session }: { session: LabSession }) {
     const fresh = [...passed].findLast((id) => !before.has(id));
     if (fresh === undefined || !session.isLive.peek()) return;
     const { steps: stepTexts } = session.words;
-    const at = stepTexts.findIndex(({ id }) => id === fresh);
-    const current = steps.findIndex(({ id }) => id === nextOpenStep(steps, fresh));
-    const next = stepTexts[current];
-    const rest = next === undefined ? 'All steps are done.' : `Step ${current + 1}: ${next.title}.`;
-    announce(`Step ${at + 1} is done. ${stepTexts[at]!.done} ${rest}`, 'task');
+    const step = stepTexts.find(({ id }) => id === fresh)!;
+    // A lab that's shown without its text has no sections.
+    const sections = frame.steps.some(({ id }) => id === fresh) ? frame.steps : stepTexts;
+    announce(describePassed(sections, step, nextOpenStep(steps, fresh)), 'task');
   });
   return null;
 }
