@@ -1,5 +1,5 @@
 /*
- * A step's key moment is the first moment at which the facts that its point `asserts` hold. For a
+ * A step's key moment is when the facts that its point `asserts` came to hold (`findOnset`). For a
  * step that asserts none, it's the end of its key task (task-end.ts). The host reports it in the
  * step's result, and the page asks the history for that time's scene.
  *

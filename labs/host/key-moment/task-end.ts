@@ -2,7 +2,8 @@
  * When a step's key task ends. A task can tick before its effect shows, so it includes the rest of
  * its solution and the wait that the solution ends with, unless another action cuts that short.
  *
- * This reads only the record, so it's the same for a reader, for the solver and after a reload.
+ * This reads only the record, so it's the same for a reader, for the solver and after a reload. But
+ * a replay notices a state only at the next input, so such a task's tick can be dated later there.
  */
 import { isSame } from '../../cluster/api/index.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';

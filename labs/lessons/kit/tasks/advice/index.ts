@@ -69,13 +69,24 @@ export function advise({ breaks, findLoss, plan, progress, view }: Situation): A
     (later === KEPT && later) ||
     withDryRun(own?.why, findClientDryRun(check, latestOf(progress, view))) ||
     later ||
-    explainNoEffect(check, progress, view);
+    (wasForLaterStep(plan, view) ? '' : explainNoEffect(check, progress, view));
   return { why, ...((isBusy || own?.isWaiting) && { isWaiting: true }) };
 }
 
 /** The latest line's programs. The one that ticked the previous task is never a mistake. */
 function latestOf({ programs, tickedBy }: Progress, view: LabView): ProgramRun[] {
   return programs.filter((one) => one !== tickedBy && one.atUs >= (view.latestLine?.atUs ?? 0));
+}
+
+/** Whether the latest line did a task of a later step, which the reader had set up or begun. */
+function wasForLaterStep(plan: Plan, { chosenStep, latestLine, progress }: LabView): boolean {
+  const all = [...(progress as Map<string, Progress>)];
+  const later = all.slice(all.findIndex(([id]) => id === plan.id) + 1);
+  return later.some(
+    ([id, { doneUs = [] }]) =>
+      (id === chosenStep || doneUs.length > 1) &&
+      doneUs.some((atUs) => atUs > (latestLine?.atUs ?? Infinity)),
+  );
 }
 
 /** A check's own line describes the cluster, and may not say why nothing has changed. */
