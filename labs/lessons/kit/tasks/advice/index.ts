@@ -80,7 +80,7 @@ function latestOf({ programs, tickedBy }: Progress, view: LabView): ProgramRun[]
 
 /** Whether the latest line did a task of a later step, which the reader had set up or begun. */
 function wasForLaterStep(plan: Plan, { chosenStep, latestLine, progress }: LabView): boolean {
-  const all = [...(progress as Map<string, Progress>)];
+  const all = [...(progress ?? [])] as [string, Progress][];
   const later = all.slice(all.findIndex(([id]) => id === plan.id) + 1);
   return later.some(
     ([id, { doneUs = [] }]) =>
