@@ -90,24 +90,26 @@ function alignChanges({ atUs, strip }: PanelFrame, nowUs: number): Strip['change
 }
 
 function Outage({ period, strip }: { period: Period; strip: Strip }) {
-  const spans = spansOf(strip, period);
-  const failedUs = spans
-    .filter(({ level }) => level !== 'up')
-    .reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
-  const isFailing = strip.changes.at(-1)!.level !== 'up';
-  // After a repair, this is only the end of an outage that an earlier move began.
-  const wasFailing =
-    (strip.changes.findLast(({ atUs }) => atUs < period.fromUs)?.level ?? 'up') !== 'up';
+  const { isBad, text } = describeOutage(strip, period);
   return (
-    <div data-failed={isFailing || failedUs > 0}>
+    <div data-failed={isBad}>
       <dt class="sr-only">{strip.name}</dt>
-      <dd>{isFailing ? 'still failing' : describe(failedUs, wasFailing)}</dd>
+      <dd>{text}</dd>
     </div>
   );
 }
 
-function describe(failedUs: number, wasFailing: boolean): string {
-  if (failedUs === 0) return 'no errors';
-  const seconds = Math.max(1, Math.round(failedUs / 1_000_000));
-  return `${wasFailing ? 'back after' : 'errors for'} ${seconds} s`;
+function describeOutage(strip: Strip, period: Period): { isBad: boolean; text: string } {
+  if (strip.changes.at(-1)!.level !== 'up') return { isBad: true, text: 'still failing' };
+  const failed = spansOf(strip, period).filter(({ level }) => level !== 'up');
+  if (failed.length === 0) return { isBad: false, text: 'no errors' };
+
+  const seconds = (us: number): string => `${Math.max(1, Math.round(us / 1_000_000))} s`;
+  const before = strip.changes.findLast(({ atUs }) => atUs < period.fromUs);
+  // After a repair, the outage began with an earlier move, so what counts is when it last ended.
+  if (before && before.level !== 'up') {
+    return { isBad: false, text: `back after ${seconds(failed.at(-1)!.untilUs - period.fromUs)}` };
+  }
+  const failedUs = failed.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
+  return { isBad: true, text: `errors for ${seconds(failedUs)}` };
 }

@@ -64,6 +64,7 @@ test('a repair shows how long the recovery took, and a failure how long its erro
     return render(h(FigureTimes, { figure, frame: clips[move + 1]!.at(-1)! }));
   };
   expect(timesAfter('Start both members')).toMatch(/back after \d+ s.*back after \d+ s/);
+  expect(timesAfter('Start both members')).not.toContain('data-failed="true"');
   expect(timesAfter('Stop one API server')).toMatch(/errors for \d+ s.*errors for \d+ s/);
 });
 
