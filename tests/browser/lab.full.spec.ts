@@ -124,6 +124,19 @@ test('the diagram, the terminal and the clock respond to input', async ({ page }
     await expect(lab.foot).toContainText('4 of 8');
     await page.keyboard.press('Alt+Shift+H');
     await expect(lab.steps).toContainText('Hint 1 of 3');
+    await page.keyboard.press('Alt+Shift+J');
+    await expect(lab.foot).toContainText('5 of 8');
+    // A hint that's asked for before the new step has been painted stays open.
+    await page.evaluate(async () => {
+      for (const key of ['K', 'H']) {
+        document.body.dispatchEvent(
+          new KeyboardEvent('keydown', { key, altKey: true, shiftKey: true }),
+        );
+        await Promise.resolve();
+      }
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 50)));
+    });
+    await expect(lab.steps).toContainText('Hint 1 of 3');
     await page.keyboard.type('ken');
     await lab.expectLastLine(/# echo unbroken$/);
     await page.keyboard.press('Control+c');

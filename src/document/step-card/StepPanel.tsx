@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import type { StepResult } from '../../../labs/host/protocol/protocol.ts';
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import { frame, goForward } from '../../chapter/frame/frame.ts';
@@ -29,7 +29,8 @@ export default function StepPanel({ session, step }: Props) {
   const result = session.steps.value.find(({ id }) => id === step.id);
   const isPassed = result?.state === 'passed';
   const asked = findAssignment(session.words, step, result);
-  useEffect(() => void (hintNumber.value = 0), [asked.number]);
+  // An ordinary effect runs a frame later, and would close a hint that was opened meanwhile.
+  useLayoutEffect(() => void (hintNumber.value = 0), [asked.number]);
   // The last hint offers to solve the step, so a Markdown step with only a solution gets one too.
   const hints = asked.hints.length === 0 && step.solution.length > 0 ? [NO_HINT] : asked.hints;
   const hint = isPassed ? undefined : hints[hintNumber.value - 1];
