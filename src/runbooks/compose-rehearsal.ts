@@ -21,7 +21,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { oncePerBuild } from '../curriculum/once-per-build.ts';
-import { readRunbook, selectSections, type Runbook } from './runbooks.ts';
+import { readRunbook, selectSections, type Runbook, type Section } from './runbooks.ts';
 import { externalSystemd, stacked } from './topologies.ts';
 import { readEntries, type Values } from './values/fields.ts';
 import { BLOCK, fillBlock, fillFields, quoteValues } from './values/fill.ts';
@@ -107,10 +107,16 @@ export function composeLab(outline: string): Pick<Rehearsal, 'runbooks' | 'text'
 /** A lab has its own headings. Steps keep their numbers, to match the page. */
 function formatSteps({ sections, slug }: Runbook, range: string): string {
   return selectSections(sections, range)
-    .map(({ heading, isStep, text }) => (isStep ? `**${heading}**\n${text}` : text))
+    .map((section) => formatLabel(section) + section.text)
     .join('')
     .replaceAll('](#', `](/${slug}/#`)
     .trim();
+}
+
+function formatLabel({ anchor, heading, isStep }: Section): string {
+  if (isStep) return `**Runbook step ${heading}**\n`;
+  // This section's text answers its heading, as in "Nothing."
+  return anchor === 'what-it-destroys' ? '**What the runbook destroys**\n' : '';
 }
 
 function defaultValues(options: URLSearchParams): Values {

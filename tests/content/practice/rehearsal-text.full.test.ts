@@ -27,7 +27,7 @@ test.each(readRehearsals())('$name has every step of its runbook, with its folds
   const shown = reply.lab.body.filter((node) => typeof node === 'object' && node.kind === 'fold');
   const steps = outlineOf(sections).flatMap((part) => part.steps);
   for (const { heading, text } of steps) {
-    expect(rehearsal.text).toContain(`**${heading}**`);
+    expect(rehearsal.text).toContain(`**Runbook step ${heading}**`);
     for (const fold of text.match(/^<summary>.*/gm) ?? []) expect(rehearsal.text).toContain(fold);
   }
   expect(shown).toHaveLength(rehearsal.text.match(/^<details>/gm)!.length);
@@ -39,6 +39,11 @@ test.each(readRehearsals())('$name has every step of its runbook, with its folds
 test.each(readRehearsals())('the last check of $name includes the load balancer', ({ text }) => {
   const steps = text.split(/^## /m).filter((step) => step.includes('```sh check'));
   expect(steps.at(-1)).toContain("the load balancer isn't using every API server");
+});
+
+test('a warning that answers its runbook’s heading keeps one', () => {
+  const { text } = readRehearsals().find(({ name }) => name === 'renew-certificates')!;
+  expect(text).toMatch(/^\*\*What the runbook destroys\*\*\n+Nothing\./m);
 });
 
 test('the list links to every rehearsal', () => {
