@@ -69,7 +69,7 @@ export function advise({ breaks, findLoss, plan, progress, view }: Situation): A
     (later === KEPT && later) ||
     withDryRun(own?.why, findClientDryRun(check, latestOf(progress, view))) ||
     later ||
-    (wasForLaterStep(plan, view) ? '' : explainNoEffect(check, progress, view));
+    (wasForOtherStep(plan, view) ? '' : explainNoEffect(check, progress, view));
   return { why, ...((isBusy || own?.isWaiting) && { isWaiting: true }) };
 }
 
@@ -78,12 +78,12 @@ function latestOf({ programs, tickedBy }: Progress, view: LabView): ProgramRun[]
   return programs.filter((one) => one !== tickedBy && one.atUs >= (view.latestLine?.atUs ?? 0));
 }
 
-/** Whether the latest line did a task of a later step, which the reader had set up or begun. */
-function wasForLaterStep(plan: Plan, { chosenStep, latestLine, progress }: LabView): boolean {
+/** Whether the latest line did a task of another step, which the reader had set up or begun. */
+function wasForOtherStep(plan: Plan, { chosenStep, latestLine, progress }: LabView): boolean {
   const all = [...(progress ?? [])] as [string, Progress][];
-  const later = all.slice(all.findIndex(([id]) => id === plan.id) + 1);
-  return later.some(
+  return all.some(
     ([id, { doneUs = [] }]) =>
+      id !== plan.id &&
       (id === chosenStep || doneUs.length > 1) &&
       doneUs.some((atUs) => atUs > (latestLine?.atUs ?? Infinity)),
   );
