@@ -211,6 +211,34 @@ test('a lab that was saved in lab-file format 1 reopens', async ({ page }) => {
   await expect(lab.lab).toContainText('isn’t part of the course');
 });
 
+test('a reload keeps the step when Next has stopped in the previous one’s text', async ({
+  page,
+}) => {
+  const text = [
+    frontmatter('cluster: etcd-1'),
+    '## Prepare',
+    fence('sh', 'true'),
+    '## Write',
+    fence('sh', 'touch a'),
+    fence('sh check', 'ls a'),
+    ...Array.from({ length: 40 }, () => 'This explains the result.'),
+    '## Read',
+    fence('sh check', 'ls b'),
+  ].join('\n\n');
+  const lab = new ContainerPage(page);
+  await lab.open(await linkOf(text));
+  await (await lab.openStepMenu()).nth(1).click();
+  await lab.runHere('touch a');
+  await expect(stepMarks(page)).toHaveCount(1);
+  await lab.foot.getByRole('button', { name: 'Next' }).click();
+  await expect(lab.foot).toContainText('3 of 3');
+  await page.waitForFunction(() => history.state?.readingY === scrollY && scrollY > 300);
+  await expect(page.getByRole('heading', { name: 'Read', level: 2 })).not.toBeInViewport();
+  await page.reload();
+  await expect(lab.screen).toContainText('touch a');
+  await expect(lab.foot).toContainText('3 of 3');
+});
+
 test('a rehearsal’s sections without a check are steps too', async ({ page }) => {
   // At this width no lab boots until it's opened.
   await page.setViewportSize({ width: 390, height: 844 });

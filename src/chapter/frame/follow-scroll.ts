@@ -49,6 +49,12 @@ export function followScroll(): void {
   );
 }
 
+/** Selects a step, and keeps it selected until the text is scrolled to another section. */
+export function holdStep(at: number): void {
+  section = sectionInView();
+  selectStep(at);
+}
+
 /** What Next does. After the last step, it leads through the rest of the chapter. */
 export function readOn(): void {
   if (checkSelectedOptions(findStepPage(frame.steps[frame.at]))) return;

@@ -2,19 +2,29 @@
  * A Markdown lab's text appears after the page has loaded, which is too late for the browser to
  * restore the scroll position. So the page keeps it in its history entry.
  */
+import { holdStep } from '../../chapter/frame/follow-scroll.ts';
+import { frame } from '../../chapter/frame/frame.ts';
+
+interface Position {
+  readonly readingY?: number;
+  /** Next can stop in the previous step's text, so the position doesn't tell the step. */
+  readonly readingStep?: number;
+}
 
 /** Safari limits how often a page may call `replaceState`. */
 const SAVE_DELAY_MS = 400;
 
 /** Call this once the text is on the page. Returns whether there was a position to restore. */
 export function keepReadingPosition(): boolean {
-  const { readingY } = (history.state ?? {}) as { readingY?: number };
+  const { readingStep, readingY } = (history.state ?? {}) as Position;
   if (readingY !== undefined) restore(readingY);
+  if (readingStep) holdStep(readingStep);
   let timer: ReturnType<typeof setTimeout> | undefined;
   addEventListener('scroll', () => {
     clearTimeout(timer);
     timer = setTimeout(() => {
-      history.replaceState({ ...(history.state as object), readingY: scrollY }, '');
+      const position: Position = { readingY: scrollY, readingStep: frame.at };
+      history.replaceState({ ...(history.state as object), ...position }, '');
     }, SAVE_DELAY_MS);
   });
   return readingY !== undefined;
