@@ -86,7 +86,7 @@ const compose = (include: string): string => composeLab(`<!-- include ${include}
 
 test('an included step keeps its number, and gets its host and the reader’s values', () => {
   const text = compose('remove-dead-worker#delete-the-dead-node node=worker-2 POWERED_OFF=yes');
-  expect(text).toMatch(/^\*\*4\. Delete the dead Node\*\*\n/);
+  expect(text).toMatch(/^\*\*Runbook step 4\. Delete the dead Node\*\*\n/);
   expect(text).toContain('node" on=cp-1\nNODE=worker-2\nPOWERED_OFF=yes\n');
 });
 
