@@ -51,6 +51,17 @@ function expectSameMatches(source: string, flags: string, text: string): void {
   );
 }
 
+/** Only a backreference can take exponential time, and the step limit then refuses the search. */
+function isRefusedBackreference(source: string, flags: string, text: string): boolean {
+  if (!/\\[12k]/.test(source)) return false;
+  try {
+    Array.from(new Regex(source, flags).findAll(text));
+    return false;
+  } catch (error) {
+    return String(error).includes('10,000,000 steps');
+  }
+}
+
 describe('the regex engine', () => {
   it("finds the same matches and groups as JavaScript's", () => {
     const texts = fc.string({ unit: fc.constantFrom(...'aaabbAÉé1 -]\n\r\u00a0'), maxLength: 8 });
@@ -61,6 +72,7 @@ describe('the regex engine', () => {
         texts,
         (source, flags, text) => {
           fc.pre(builtIn(source, flags) !== undefined);
+          fc.pre(!isRefusedBackreference(source, flags, text));
           expectSameMatches(source, flags, text);
         },
       ),
@@ -90,6 +102,11 @@ describe('the regex engine', () => {
   it('scans a very long line with a simple pattern', () => {
     const line = `${'1'.repeat(2_100_000)}Evicted`;
     expect(new Regex('oomkilled|evicted|crashloop', 'iu').test(line)).toBe(true);
+  });
+
+  it('hits its step limit on a backreference after nested repeats', () => {
+    const regex = new Regex(String.raw`(?<n>[\s\S]*([^]*|){1,})+\k<n>|`, 'u');
+    expect(() => [...regex.findAll('aéa\ra1')]).toThrow('10,000,000 steps');
   });
 
   it('hits its step limit when many matches each scan to the end of the text', () => {
