@@ -265,6 +265,8 @@ test.describe('a text page', () => {
   test('asks before a reload that would fail, or lose work', async ({ context, page }) => {
     const notice = noticeOf(page);
     await page.goto('/reference/etcd/');
+    // A figure that's still downloading would fail too, and replace the search's notice.
+    await expect(page.locator('[data-demo]').first()).toHaveAttribute('data-state', 'open');
     await context.setOffline(true);
     await page.keyboard.press('Control+k');
     await notice.getByRole('button', { name: 'Reload the page' }).click();
