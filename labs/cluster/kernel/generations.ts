@@ -245,6 +245,8 @@ const ninth: Generation = {
   createsRegistrySecrets: true,
 };
 
+const tenth: Generation = { ...ninth };
+
 /** Numbered from 1. */
 export const generations: readonly Generation[] = [
   first,
@@ -256,4 +258,5 @@ export const generations: readonly Generation[] = [
   seventh,
   eighth,
   ninth,
+  tenth,
 ];

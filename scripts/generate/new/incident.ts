@@ -16,7 +16,7 @@ export const incident: Incident = {
   // One control plane node and two workers. CoreDNS and the shop are always added.
   topology: stackedTopology(1, 2),
   // Keeps the cluster's versions and behavior when you upgrade. Without it, you get generation 1.
-  clusterGeneration: 9,
+  clusterGeneration: 10,
   // The healthy system before the incident. A line runs on the workstation.
   setup: [
     'echo CURRENCY=EUR > checkout.env',

@@ -9,5 +9,5 @@ export const lesson: Lesson = {
   // One control plane node and two workers.
   topology: stackedTopology(1, 2),
   // Keeps the cluster's versions and behavior when you upgrade. Without it, you get generation 1.
-  clusterGeneration: 9,
+  clusterGeneration: 10,
 };

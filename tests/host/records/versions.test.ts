@@ -26,6 +26,7 @@ const RELEASED = [
   'v1.35.7 v1.36.3, etcd 3.6, kube-proxy coredns',
   'v1.35.7 v1.36.3, etcd 3.6, kube-proxy coredns',
   'v1.35.7 v1.36.3, etcd 3.6, kube-proxy coredns',
+  'v1.35.7 v1.36.3, etcd 3.6, kube-proxy coredns',
 ];
 
 it('released generations keep their versions and add-ons', () => {
