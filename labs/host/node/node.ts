@@ -116,7 +116,7 @@ function readArguments() {
   try {
     return parseArgs({ allowPositionals: true, options });
   } catch (error) {
-    return (error as Error).message.replace(/\\. To specify.*/s, '.');
+    return (error as Error).message.replace(/\. To specify.*/s, '.');
   }
 }
 
