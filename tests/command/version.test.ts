@@ -7,6 +7,8 @@ import manifest from '../../package.json' with { type: 'json' };
 import { readPages } from '../../scripts/build/built-site.mjs';
 import { pageFiles } from '../../src/curriculum/page-files.ts';
 
+const GROUP_BULLETS_MAX = 15;
+
 const { version } = manifest;
 const read = (path: string): string => readFileSync(path, 'utf8');
 
@@ -36,6 +38,18 @@ test('the changelog names releases by version, and puts their safety corrections
   }
   const commitHash = /\b(?=[a-f]*\d)[\da-f]{7,40}\b/g;
   expect(changelog.match(commitHash)).toBeNull();
+});
+
+test('the changelog dates each release, and groups what’s new', () => {
+  const entries = read('CHANGELOG.md').split(/^## /m).slice(1);
+  for (const [at, entry] of entries.entries()) {
+    const [release, , date] = entry.split('\n');
+    const isUnreleased = at === 0 && date === 'Not released yet.';
+    if (!isUnreleased) expect(date, release).toMatch(/^Released on \d{4}-\d\d-\d\d\.$/);
+    const groups = entry.split("### What's new")[1]!.split(/^#### /m);
+    const longest = Math.max(...groups.map((group) => group.split(/^- /m).length - 1));
+    expect(longest, release).toBeLessThanOrEqual(GROUP_BULLETS_MAX);
+  }
 });
 
 test('the manual, the site and the recipes name the current tarball', () => {
