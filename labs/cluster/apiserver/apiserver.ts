@@ -12,7 +12,8 @@
  *             → tunnel: kubelets, pods and Services
  *
  * One registry serves all kinds; their differences are data in `api/kinds/`. Without etcd, requests
- * time out as the real server's do and /readyz fails. At startup it exits after 20 s without etcd.
+ * time out as the real server's do and /readyz fails. At startup it exits after 20 s without etcd,
+ * or after a minute if etcd has no quorum.
  *
  * extensions/ adds webhooks, aggregated APIs, flow control, request cost, metrics and audit logs.
  *
@@ -43,6 +44,7 @@ import type { Filter } from './pipeline/pipeline.ts';
 import { ApiServer } from './server.ts';
 import { shutDownOnSignal } from './shutdown.ts';
 import { loadFiles } from './startup/files.ts';
+import { exitIfHookFails } from './startup/hook-deadlines.ts';
 import { checkConfig } from './startup/validate.ts';
 import type { WatchCache } from './watch/cache.ts';
 
@@ -167,6 +169,7 @@ function* run(
     (stream) => server.serve(stream),
   );
   log.plain('I', 'secure_serving.go:211', `Serving securely on ${formatListener(listener)}`);
+  if (process.kernel.settings.hasFatalHooks) process.go(exitIfHookFails(server, log));
   yield* shutDownOnSignal(server, config, { listener, https }, log);
   return undefined;
 }

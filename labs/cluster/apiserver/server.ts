@@ -100,6 +100,7 @@ export class ApiServer {
   readonly #service: KubernetesService;
   #open = 0;
   #areInformersSynced = false;
+  #hasReadStorage = false;
   #areRolesMade = false;
   #areHooksDone = false;
   isShuttingDown = false;
@@ -197,6 +198,15 @@ export class ApiServer {
   *awaitRoles(): Task<void> {
     const endUs = this.process.nowUs + ROLES_MAX_US;
     while (!this.#areRolesMade && this.process.nowUs < endUs) yield* sleep(ROLES_POLL_US);
+  }
+
+  get areRolesMade(): boolean {
+    return this.#areRolesMade;
+  }
+
+  /** Whether etcd has answered the first list of every kind since the server started. */
+  get hasReadStorage(): boolean {
+    return this.#hasReadStorage;
   }
 
   /** What `/readyz` would report, based on the most recent checks. */
@@ -350,6 +360,7 @@ export class ApiServer {
 
   *#makeRoles(): Task<void> {
     yield* this.#awaitCaches(ROLES_POLL_US);
+    this.#hasReadStorage = true;
     const registryOf = this.#registryOf.bind(this);
     yield* makePriorityClasses(this.process, this.#registryOf(priorityClassKind));
     yield* ensureDefaultRoles(this.process, registryOf, () => internalContext(this.process));

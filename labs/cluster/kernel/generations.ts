@@ -138,6 +138,15 @@ export interface Generation {
   readonly hasRuleFiles?: true;
   /** Whether kubectl has `create secret docker-registry`. */
   readonly createsRegistrySecrets?: true;
+  /** Whether an API server exits if its post-start hooks fail, as they do without a quorum. */
+  readonly hasFatalHooks?: true;
+  /** Whether kubectl's `--raw` takes a whole URL, and refuses a relative path. */
+  readonly rawTakesUrls?: true;
+  /**
+   * Whether an owner in foreground deletion goes as soon as a dependent's reference stops blocking
+   * it, and the garbage collector unblocks the references that may form a cycle.
+   */
+  readonly unblocksOwners?: true;
 
   /** Whether an incident's check waits for back-offs. */
   readonly checkAwaitsBackOffs: boolean;
@@ -245,7 +254,12 @@ const ninth: Generation = {
   createsRegistrySecrets: true,
 };
 
-const tenth: Generation = { ...ninth };
+const tenth: Generation = {
+  ...ninth,
+  hasFatalHooks: true,
+  rawTakesUrls: true,
+  unblocksOwners: true,
+};
 
 /** Numbered from 1. */
 export const generations: readonly Generation[] = [

@@ -74,6 +74,38 @@ describe('an API server that is started without etcd', () => {
   });
 });
 
+describe('an API server that is started while etcd has no quorum', () => {
+  function startWithoutQuorum(): ApiLab {
+    const lab = new ApiLab('minority', 3);
+    lab.startEtcd();
+    lab.run(5);
+    for (const { etcd } of lab.nodes.slice(1)) etcd!.signal('SIGKILL');
+    lab.run(5);
+    lab.startApiserver(lab.node);
+    lab.run(50);
+    expect(lab.node.log.text).toContain('Serving securely');
+    expect(lab.node.apiserver?.state).toBe('running');
+    return lab;
+  }
+
+  it('exits after a minute, because a post-start hook fails', () => {
+    const lab = startWithoutQuorum();
+    lab.run(14);
+    expect(lab.node.apiserver?.exit).toEqual({ code: 255 });
+    expect(lab.node.log.text.split('\n').at(-2)).toMatch(
+      /^F.* PostStartHook "start-service-ip-repair-controllers" failed: unable to perform initial/,
+    );
+  });
+
+  it('keeps running if the quorum returns in time', () => {
+    const lab = startWithoutQuorum();
+    lab.startEtcd(lab.nodes[1]!);
+    lab.run(45);
+    expect(lab.node.apiserver?.state).toBe('running');
+    expect(lab.view(lab.node)?.isReady).toBe(true);
+  });
+});
+
 describe('three API servers, each with a local etcd member', () => {
   it('each turn unready when their member dies, and all do when quorum is lost', () => {
     const lab = new ApiLab('three', 3).start();

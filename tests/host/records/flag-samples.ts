@@ -50,4 +50,7 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   sshSkipsTtyWithoutInput: ['b6d28c908/generation-8', 'ssh -n -t'],
   hasRuleFiles: ['3cefc79eb/generation-8-rules', 'mkdir rules'],
   createsRegistrySecrets: ['e83553bdb/generation-8-registry-secret', 'docker-registry'],
+  hasFatalHooks: ['acd1a66ea/generation-9', 'PostStartHook'],
+  rawTakesUrls: ['acd1a66ea/generation-9', '--raw'],
+  unblocksOwners: ['acd1a66ea/generation-9', '--cascade=foreground'],
 };

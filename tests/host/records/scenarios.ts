@@ -38,6 +38,10 @@ const MOVED_ETCD = JSON.stringify({
   },
 });
 
+/** A jq filter: a ConfigMap that blocks the deletion of every listed one. */
+const SHARED_MAP =
+  '{apiVersion: "v1", kind: "ConfigMap", metadata: {name: "shared", ownerReferences: [.items[] | {apiVersion, kind, name: .metadata.name, uid: .metadata.uid, blockOwnerDeletion: true}]}}';
+
 /** Adds a random number of pods to a single replica, and one for each of its first two calls. */
 const SPARES = `const spares = Math.floor(Math.random() * 6);
 let calls = 0;
@@ -67,6 +71,20 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   ...pageScenarios,
 
   // The rest exercise the flags of earlier generations: see flag-samples.ts.
+  'generation-9': {
+    lab: 'playground/stacked-3-2',
+    generation: 9,
+    lines: [
+      'kubectl get --raw https://lb:6443/version',
+      'kubectl create configmap leaving; kubectl create configmap staying',
+      `kubectl get configmap leaving staying -o json | jq '${SHARED_MAP}' | kubectl create -f -`,
+      'kubectl delete configmap leaving --cascade=foreground --timeout=5s',
+      "ssh cp-1 'systemctl stop kubelet; pkill etcd'; ssh cp-2 'systemctl stop kubelet; pkill etcd'",
+      "ssh cp-3 'pkill -KILL kube-apiserver'",
+      70,
+      "ssh cp-3 'grep -r PostStartHook /var/log/pods'",
+    ],
+  },
   'generation-8-rules': { lab: 'playground/etcd-1', generation: 8, lines: ['mkdir rules'] },
   'generation-8-registry-secret': {
     lab: 'playground/stacked-1-2',

@@ -36,6 +36,21 @@ export class OwnerGraph {
     return uids.flatMap((dependent) => this.#items.get(dependent) ?? []);
   }
 
+  /** The UIDs of the objects in foreground deletion that wait for this one, directly or not. */
+  waitingFor(item: GraphItem): ReadonlySet<string> {
+    const waiting = new Set<string>();
+    const toVisit = [item];
+    for (const dependent of toVisit) {
+      for (const uid of blockedOwnersOf(dependent.object)) {
+        const owner = this.#items.get(uid);
+        if (!owner || waiting.has(uid) || !isDeleting(owner, 'foregroundDeletion')) continue;
+        waiting.add(uid);
+        toVisit.push(owner);
+      }
+    }
+    return waiting;
+  }
+
   #unlink(uid: string): void {
     const before = this.#items.get(uid);
     for (const owner of before ? ownersOf(before) : []) {
@@ -48,6 +63,11 @@ export class OwnerGraph {
 
 export function ownersOf({ object }: GraphItem): readonly OwnerReference[] {
   return object.metadata.ownerReferences ?? [];
+}
+
+/** The UIDs of the owners whose foreground deletion waits for this object. */
+export function blockedOwnersOf({ metadata: { ownerReferences = [] } }: KubeObject): string[] {
+  return ownerReferences.filter((owner) => owner.blockOwnerDeletion).map(({ uid }) => uid);
 }
 
 /** Whether the object is being deleted and, if `finalizer` is given, has that finalizer. */

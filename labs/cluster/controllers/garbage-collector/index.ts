@@ -7,9 +7,13 @@
  * dependents are gone, and *orphan* keeps the dependents. The API server records the policy as a
  * finalizer on the owner. This controller carries it out and then removes the finalizer.
  *
- * Not simulated: ownership among Events and RBAC objects, and ownership cycles.
+ * Owners in a cycle would wait for each other forever, so the last of them to be deleted first has
+ * its references made non-blocking. Upstream misses a cycle whose objects are all being deleted
+ * already, such as one that owns itself, and leaves them terminating. Here those are deleted too.
  *
- * Source: pkg/controller/garbagecollector/garbagecollector.go, graph_builder.go
+ * Not simulated: ownership among Events and RBAC objects.
+ *
+ * Source: pkg/controller/garbagecollector/garbagecollector.go, graph_builder.go, patch.go
  */
 import {
   crdKind,
@@ -33,7 +37,7 @@ import { allSynced } from '../../client/informer/shared-informers.ts';
 import { onKindUsed } from '../../client/on-demand-kinds/index.ts';
 import { failureText, isFailure, ResourceClient, type Result } from '../../client/rest/resource.ts';
 import type { Task } from '../../kernel/index.ts';
-import { isDeleting, OwnerGraph, ownersOf, type GraphItem } from './graph.ts';
+import { blockedOwnersOf, isDeleting, OwnerGraph, ownersOf, type GraphItem } from './graph.ts';
 
 /** RBAC objects are skipped because there are many, and they have no owners in a lab. */
 const isWatched = ({ group, kind, verbs }: Kind): boolean =>
@@ -60,6 +64,11 @@ export const garbageCollectorController: Controller = {
       const onUpdate = (old: KubeObject, object: KubeObject): void => {
         if (isSame(ownershipFieldsOf(old), ownershipFieldsOf(object))) graph.set({ kind, object });
         else onAdd(object);
+        if (!context.process.kernel.settings.unblocksOwners) return;
+        const stillBlocked = blockedOwnersOf(object);
+        for (const owner of blockedOwnersOf(old)) {
+          if (!stillBlocked.includes(owner)) queue.add(owner);
+        }
       };
       const onDelete = ({ metadata: { uid = '', ownerReferences = [] } }: KubeObject): void => {
         graph.delete(uid);
@@ -101,7 +110,7 @@ function ownershipFieldsOf({ metadata }: KubeObject): readonly unknown[] {
  * deletes it if no owner is left. Returns the error, if any.
  */
 function* collect(
-  { client, compared }: ControllerContext,
+  { client, compared, process }: ControllerContext,
   graph: OwnerGraph,
   queue: WorkQueue,
   item: GraphItem,
@@ -118,12 +127,18 @@ function* collect(
     return yield* removeFinalizer(objects, object, 'orphan');
   }
   if (isDeleting(item, 'foregroundDeletion')) {
-    const blocking = dependents.filter((dependent) => blocks(dependent, uid));
+    const waiting = graph.waitingFor(item);
+    const blocking = dependents.filter(
+      ({ object: dependent }) =>
+        blockedOwnersOf(dependent).includes(uid) && !waiting.has(dependent.metadata.uid!),
+    );
     if (blocking.length === 0) {
       compared?.('blocking dependents', 'none', 'none');
       return yield* removeFinalizer(objects, object, 'foregroundDeletion');
     }
-    for (const dependent of blocking) queue.add(dependent.object.metadata.uid!);
+    for (const dependent of blocking) {
+      if (!isDeleting(dependent, 'foregroundDeletion')) queue.add(dependent.object.metadata.uid!);
+    }
     return undefined;
   }
   if (isDeleting(item) || ownersOf(item).length === 0) return undefined;
@@ -136,15 +151,26 @@ function* collect(
   });
   compared?.('its owner', 'exists', isWaitedFor ? 'being deleted' : 'deleted');
   const isForeground = isWaitedFor && dependents.length > 0;
+  const mayCloseCycle =
+    isForeground && dependents.some((dependent) => isDeleting(dependent, 'foregroundDeletion'));
+  if (mayCloseCycle && process.kernel.settings.unblocksOwners) {
+    const fault = yield* unblockOwners(objects, item);
+    if (fault !== undefined) return fault;
+  }
   const propagationPolicy = isForeground ? 'Foreground' : 'Background';
   const options = { preconditions: { uid }, propagationPolicy };
   return faultOf(yield* objects.delete(name, options));
 }
 
-function blocks(dependent: GraphItem, owner: string): boolean {
-  return ownersOf(dependent).some(({ blockOwnerDeletion, uid }) => {
-    return uid === owner && blockOwnerDeletion === true;
-  });
+/** Turns `blockOwnerDeletion` off in all of an object's `ownerReferences`. */
+function* unblockOwners(
+  objects: ResourceClient<KubeObject>,
+  item: GraphItem,
+): Task<string | undefined> {
+  const { name = '', resourceVersion } = item.object.metadata;
+  const ownerReferences = ownersOf(item).map((owner) => ({ ...owner, blockOwnerDeletion: false }));
+  const patch = { metadata: { resourceVersion, ownerReferences } };
+  return faultOf(yield* objects.patch(name, patch, 'merge'));
 }
 
 /**

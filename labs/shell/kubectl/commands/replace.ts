@@ -13,6 +13,7 @@ import { deleteFlags, deleteOne, readCascade } from './delete.ts';
 import { Failure, joinWithFiles } from '../cli/failure.ts';
 import { make, managerFlag, parseDuration, type Flag } from '../cli/flags.ts';
 import { readEachManifest, readSources } from '../objects/manifest.ts';
+import { sendRaw } from '../client/raw-request.ts';
 import type { Session } from '../client/session.ts';
 import { targetPath, type Target } from '../objects/target.ts';
 import { waitDeleted } from './wait/deleted.ts';
@@ -90,10 +91,7 @@ function checkFlags(session: Session, dryRun: DryRun): Failure | undefined {
 function* replaceRaw(session: Session, client: Client): Task<number | Failure> {
   const sources = yield* readSources(session);
   if (sources instanceof Failure) return sources;
-  const responseBody = yield* client.raw('PUT', session.text('raw'), { body: sources[0]!.text });
-  if (responseBody instanceof Failure) return responseBody;
-  yield* session.process.print(responseBody);
-  return 0;
+  return yield* sendRaw(session, client, 'PUT', { body: sources[0]!.text });
 }
 
 /**

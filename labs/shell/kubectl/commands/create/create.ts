@@ -20,6 +20,7 @@ import {
 } from '../../cli/flags.ts';
 import { readEachManifest, readSources } from '../../objects/manifest.ts';
 import { recordFlag, withChangeCause } from '../../objects/record.ts';
+import { sendRaw } from '../../client/raw-request.ts';
 import type { Session } from '../../client/session.ts';
 import type { Target } from '../../objects/target.ts';
 
@@ -79,10 +80,7 @@ function* createRaw(session: Session, client: Client): Task<number | Failure> {
   const sources = yield* readSources(session);
   if (sources instanceof Failure) return sources;
   const body = sources.map(({ text }) => text).join('');
-  const responseBody = yield* client.raw('POST', session.text('raw'), { body });
-  if (responseBody instanceof Failure) return responseBody;
-  yield* session.process.print(responseBody);
-  return 0;
+  return yield* sendRaw(session, client, 'POST', { body });
 }
 
 /** Creates an object from a manifest. Errors are prefixed with the file name. */

@@ -11,6 +11,7 @@ import { Failure, severalFailures } from '../../cli/failure.ts';
 import { fileFlags, make, printFlags, selectorFlags, type Flag } from '../../cli/flags.ts';
 import { readManifests } from '../../objects/manifest.ts';
 import { checkOutput, formatOutput, isTableOutput, listOf } from '../../printers/output.ts';
+import { sendRaw } from '../../client/raw-request.ts';
 import type { Session } from '../../client/session.ts';
 import { formatTable, TABLE_ACCEPT, type Table, type TableRow } from '../../printers/table.ts';
 import { tableOptions } from '../../printers/table-options.ts';
@@ -83,10 +84,7 @@ function* getRaw(session: Session): Task<number | Failure> {
   }
   const client = yield* session.client();
   if (client instanceof Failure) return client;
-  const body = yield* client.raw('GET', session.text('raw'));
-  if (body instanceof Failure) return body;
-  yield* session.process.print(body);
-  return 0;
+  return yield* sendRaw(session, client, 'GET');
 }
 
 /** Fetches one object or a paginated list as a server-side Table. */
