@@ -16,6 +16,9 @@ export class Terminals {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
+    cluster.kernel.spins.onStop = (message) => {
+      for (const { tty } of cluster.consoles.values()) tty.announce(`\n${message}\n`);
+    };
   }
 
   type(terminal: string, text: string): void {

@@ -1,5 +1,6 @@
 import { keepCause, takeCause } from './cause.ts';
 import { Condition } from './condition.ts';
+import { countPass } from './cpu.ts';
 import type { Task, Wait } from './wait.ts';
 
 /**
@@ -48,6 +49,7 @@ export class Channel<T> {
 
   /** Adds an item, waiting for room. Returns false if the channel is closed. */
   *put(item: T): Task<boolean> {
+    countPass();
     while (!this.#isClosed && this.#items.length >= this.capacity) {
       yield this.#changed;
     }
@@ -64,6 +66,7 @@ export class Channel<T> {
 
   /** Waits for an item and takes it. Returns undefined once the channel is closed and empty. */
   *take(): Task<T | undefined> {
+    countPass();
     while (this.#items.length === 0 && !this.#isClosed) yield this.#changed;
     return this.poll();
   }

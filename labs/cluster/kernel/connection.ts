@@ -1,4 +1,4 @@
-import { COST } from './cpu.ts';
+import { COST, countPass } from './cpu.ts';
 import { Condition } from './condition.ts';
 import type { Kernel } from './kernel.ts';
 import type { Listener } from './listener.ts';
@@ -182,6 +182,7 @@ export class Connection {
 
   /** Waits for the next message, or returns the reason that the connection ended. */
   *receive(): Task<Message | ConnectionEnd> {
+    countPass();
     for (;;) {
       const message = this.#inbox.shift();
       if (message !== undefined) return message;

@@ -11,8 +11,10 @@
  * them to about real time. The second slows a runaway command much further, so that replaying it is
  * cheap.
  *
- * Cluster components have no account. Containers have their own pair of buckets, so a busy pod
- * doesn't slow the reader's commands.
+ * Containers have their own pair of buckets, so a busy pod doesn't slow the reader's commands.
+ *
+ * Cluster components have no account, so they're never slowed. But the kernel stops one that does
+ * `SPIN_WORK_MAX` without waiting, or that spins in another way: see spin-watch.ts.
  */
 import type { Process } from './process.ts';
 import { LimitError } from './limits.ts';
@@ -31,6 +33,10 @@ export const FULL_SPEED_WORK = 4_000_000;
 export const SLOWDOWN = 40;
 /** The most work between two points at which a program can pause. */
 export const OPERATION_WORK_MAX = 2_000_000;
+/** The most work that a component can do without waiting. */
+export const SPIN_WORK_MAX = 10 * OPERATION_WORK_MAX;
+/** What one pass of a loop counts towards that. Far more than it takes, so that a spin ends soon. */
+const PASS_WORK = 100;
 
 /**
  * An account can do `LIGHT_WORK` units without being throttled. It regains one unit of this
@@ -167,11 +173,37 @@ export type BusyState = 'R' | 'D';
  */
 let payer: Payer | undefined;
 let operationWork = 0;
+let spinWork = 0;
 
-/** For the kernel: sets the process that pays for work from now on. */
-export function setChargedProcess(process: Payer | undefined): void {
+/**
+ * For the kernel: sets the process that pays for work from now on.
+ *
+ * @param earlierWork Its `workSinceWait`, if its thread was only paused to load a module.
+ */
+export function setChargedProcess(process: Payer | undefined, earlierWork = 0): void {
   payer = process;
   operationWork = 0;
+  spinWork = earlierWork;
+}
+
+/** For the kernel: what the running thread has done towards `SPIN_WORK_MAX`. */
+export function workSinceWait(): number {
+  return spinWork;
+}
+
+/** Unwinds a thread that has reached the limit. Catching it is no use: the kernel checks too. */
+function addSpinWork(work: number): void {
+  if (payer === undefined) return;
+  spinWork += work;
+  if (spinWork > SPIN_WORK_MAX) throw new Error('too much work without waiting');
+}
+
+/**
+ * Counts one pass of a loop. Call it first in an operation that may return without waiting, such as
+ * taking from a queue, so that a loop around that operation can't run forever.
+ */
+export function countPass(): void {
+  addSpinWork(PASS_WORK);
 }
 
 /** Records what the current process is about to wait for, for `ps` and the load average. */
@@ -213,7 +245,8 @@ export function unmetered(run: () => void): void {
 export function charge(work: number): void {
   const account = payer?.account;
   // `work` can derive from the reader's input, so it may be NaN, which would corrupt the account.
-  if (account === undefined || !(work > 0)) return;
+  if (!(work > 0)) return;
+  if (account === undefined) return addSpinWork(work);
   operationWork += work;
   if (operationWork > OPERATION_WORK_MAX) {
     operationWork = 0;
@@ -227,8 +260,11 @@ const NO_PAUSE: readonly never[] = [];
 /** Counts work and pauses if the command has done a lot. Call it as `yield* pace(1)`. */
 export function pace(work: number): Iterable<Wait<unknown>, void, unknown> {
   const account = payer?.account;
-  if (account === undefined) return NO_PAUSE;
-  operationWork = 0;
+  if (account === undefined) {
+    charge(work);
+    return NO_PAUSE;
+  }
+  operationWork = spinWork = 0;
   account.add(work);
   return account.isDue ? account.settle() : NO_PAUSE;
 }

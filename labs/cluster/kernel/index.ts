@@ -25,6 +25,7 @@ export { Connection, type ConnectionEnd, type Message } from './connection.ts';
 export {
   charge,
   COST,
+  countPass,
   CpuAccount,
   currentAccount,
   currentProcess,

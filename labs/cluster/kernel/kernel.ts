@@ -14,7 +14,8 @@
  * An uncaught exception kills only its own process, like a Go panic. In PID 1 it kills only the
  * thread, because the machine can't run without init.
  *
- * Ordinary work takes no virtual time. cpu.ts slows down commands that do a lot of it.
+ * Ordinary work takes no virtual time. cpu.ts slows down commands that do a lot of it, and a
+ * process that keeps the clock from advancing is stopped: see spin-watch.ts.
  *
  * Not modelled: memory, users and preemption.
  */
@@ -23,7 +24,8 @@ import { Calendar } from './calendar.ts';
 import { currentCause, enterCause, saveCause, type Cause } from './cause.ts';
 import { notLoaded, type HostTask } from './modules.ts';
 import { limitMessage } from './limits.ts';
-import { Cpu, setChargedProcess, unmetered, FORMAT_1_BURST_WORK } from './cpu.ts';
+import { Cpu, setChargedProcess, unmetered, workSinceWait } from './cpu.ts';
+import { FORMAT_1_BURST_WORK, SPIN_WORK_MAX } from './cpu.ts';
 import { Decisions } from './decisions.ts';
 import { EventQueue } from './queue.ts';
 import { Network } from './network.ts';
@@ -34,6 +36,7 @@ import { KeyedRandom } from './keyed-random.ts';
 import { Random } from './random.ts';
 import { RuleSet } from './rule-set.ts';
 import { defaultSettings, type ClusterSettings } from './settings.ts';
+import { SpinWatch, TURNS_MAX } from './spin-watch.ts';
 import type { ProgramTap } from './tap.ts';
 import type { Thread } from './thread.ts';
 import { Trace } from './trace.ts';
@@ -72,6 +75,7 @@ interface Stall {
   readonly module: string;
   readonly thread: Thread;
   readonly restoreCause: () => void;
+  readonly work: number;
   restOfTurn: Runnable | undefined;
 }
 
@@ -80,6 +84,7 @@ export class Kernel implements Timers {
   readonly keyed: KeyedRandom;
   readonly decisions = new Decisions(this);
   readonly rules = new RuleSet(this);
+  readonly spins = new SpinWatch(this);
   programTap: ProgramTap | undefined;
   journal: Journal | undefined;
   changes: ChangeJournal | undefined;
@@ -108,6 +113,8 @@ export class Kernel implements Timers {
   #observe: (() => void) | undefined;
   #nowUs = 0;
   #steps = 0;
+  /** How often threads and timers have run since the clock last moved. */
+  #turns = 0;
 
   constructor(seed: string, isSequential = false) {
     this.random = new Random(seed);
@@ -228,11 +235,11 @@ export class Kernel implements Timers {
    */
   *finishStall(): HostTask {
     while (this.#stall) {
-      const { module, thread, restoreCause, restOfTurn } = this.#stall;
+      const { module, thread, restoreCause, restOfTurn, work } = this.#stall;
       yield module;
       this.#stall = undefined;
       restoreCause();
-      this.#advance(thread, undefined);
+      this.#advance(thread, undefined, work);
       this.#runThreads(restOfTurn);
       if (this.isStalled) enterCause(undefined, undefined);
       else this.settle();
@@ -255,12 +262,14 @@ export class Kernel implements Timers {
     this.#steps++;
     this.#moveClock(event.atUs);
     enterCause(this.#unlessExpired(event.cause), undefined);
+    if (++this.#turns > TURNS_MAX && !this.spins.admit('timer')) return true;
     // Timer and packet callbacks don't belong to any process.
     this.guard(undefined, event.run!);
     return true;
   }
 
   #moveClock(toUs: number): void {
+    if (toUs > this.#nowUs) this.#turns = 0;
     while (this.#observeAtUs < toUs) {
       this.#nowUs = this.#observeAtUs;
       this.#observeAtUs = Infinity;
@@ -293,6 +302,7 @@ export class Kernel implements Timers {
       const { process } = thread;
       enterCause(this.#unlessExpired(cause), thread.cause);
       if (process.state === 'stopped') this.#park(runnable);
+      else if (++this.#turns > TURNS_MAX) this.#advanceWatched(thread, value);
       else this.#advance(thread, value);
     }
   }
@@ -305,18 +315,29 @@ export class Kernel implements Timers {
     return cause?.isOver(this.#nowUs) ? undefined : cause;
   }
 
-  #advance(thread: Thread, value: unknown): void {
-    setChargedProcess(thread.process);
+  #advanceWatched(thread: Thread, value: unknown): void {
+    if (!this.spins.admit(thread)) return;
+    const last = this.#lastRunnable;
+    const { size } = this.#queue;
+    this.#advance(thread, value);
+    if (this.#lastRunnable !== last || this.#queue.size > size) this.spins.noteWake(thread.process);
+  }
+
+  #advance(thread: Thread, value: unknown, earlierWork = 0): void {
+    setChargedProcess(thread.process, earlierWork);
     try {
       const request = thread.advance(value);
+      const work = workSinceWait();
+      setChargedProcess(undefined);
+      if (work > SPIN_WORK_MAX) this.spins.stop(thread);
       if (request === undefined) return;
       const restoreCause = saveCause();
-      this.#stall = { module: request.name, thread, restoreCause, restOfTurn: undefined };
+      this.#stall = { module: request.name, thread, restoreCause, work, restOfTurn: undefined };
     } catch (error) {
+      const hasSpun = workSinceWait() > SPIN_WORK_MAX;
       setChargedProcess(undefined);
-      this.#panic(thread.process, error);
-    } finally {
-      setChargedProcess(undefined);
+      if (hasSpun) this.spins.stop(thread);
+      else this.#panic(thread.process, error);
     }
   }
 

@@ -1,7 +1,7 @@
 import type { RuleName } from '../../rules/index.ts';
 import { PIPE_CAPACITY } from './pipe.ts';
 import { MIB } from './limits.ts';
-import { COST, CpuAccount, pace, type BusyState, type CpuPool } from './cpu.ts';
+import { COST, countPass, CpuAccount, pace, type BusyState, type CpuPool } from './cpu.ts';
 import { currentCause, isCauseHidden, type Cause } from './cause.ts';
 import { Condition } from './condition.ts';
 import type { Host } from './host.ts';
@@ -186,6 +186,7 @@ export class Process {
 
   /** Starts a thread, like Go's `go` statement. It is cancelled when the process exits. */
   go(task: Task<unknown>): Thread {
+    countPass();
     const number = this.#threadsStarted++;
     const thread = new Thread(this, task, () => this.#threads.delete(number));
     this.#threads.set(number, thread);
@@ -224,6 +225,7 @@ export class Process {
 
   /** Reads from stdin. Returns '' at end of file. */
   *read(): Task<string> {
+    countPass();
     const stream = this.streams[0];
     return stream === undefined ? '' : yield* stream.read();
   }
@@ -240,6 +242,7 @@ export class Process {
 
   /** Writes to a file descriptor. Returns true if all the text was written. */
   *writeTo(descriptor: number, text: string): Task<boolean> {
+    countPass();
     if (text === '') return true;
     if (this.account !== undefined) {
       if (text.length > MIB) return yield* this.#writeInChunks(descriptor, text);
@@ -279,7 +282,7 @@ export class Process {
    */
   signal(signal: Signal): void {
     if (this.state === 'exited') return;
-    if (!this.isTyped) this.kernel.changes?.noteAction(this.host, this.#name, signal);
+    if (!this.isTyped) this.kernel.changes?.noteAction(this.host, this.name, signal);
     if (signal === 'SIGCONT') this.#continue();
     else if (this.state === 'stopped' && signal !== 'SIGKILL' && signal !== 'SIGSTOP') {
       this.#pending.add(signal);
@@ -326,16 +329,16 @@ export class Process {
    */
   crash(error: unknown, note = ''): void {
     if (isUpstreamPanic(error)) return this.#endWith(`panic: ${error.message}\n${note}`, 2);
-    const whose = `This is a bug in the lab's ${this.#name}, which has exited.`;
+    const whose = `This is a bug in the lab's ${this.name}, which has exited.`;
     this.#endWith(`panic: ${String(error)}\n\n${whose}\n`, 2);
   }
 
   /** Ends a process that has reached one of the lab's limits. */
   abort(message: string): void {
-    this.#endWith(`${this.#name}: ${message}\n`, 1);
+    this.#endWith(`${this.name}: ${message}\n`, 1);
   }
 
-  get #name(): string {
+  get name(): string {
     return (this.argv[0] ?? '').replace(/^.*\//, '');
   }
 

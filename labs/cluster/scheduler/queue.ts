@@ -1,6 +1,7 @@
 import type { Pod } from '../api/index.ts';
 import {
   Condition,
+  countPass,
   keepCause,
   SECOND,
   takeCause,
@@ -85,6 +86,7 @@ export class SchedulingQueue {
 
   /** Waits for the next pod: highest priority first, then longest waiting. */
   *next(): Task<QueuedPod> {
+    countPass();
     for (;;) {
       let best: QueuedPod | undefined;
       for (const [uid, queued] of this.#active) {

@@ -1,5 +1,6 @@
 import {
   Condition,
+  countPass,
   keepCause,
   SECOND,
   takeCause,
@@ -113,6 +114,7 @@ export class WorkQueue {
   }
 
   *get(): Task<string> {
+    countPass();
     for (;;) {
       const waiting = this.#queue.shift();
       if (waiting !== undefined) {

@@ -1,5 +1,5 @@
 import type { KubeObject, Status, WatchEvent } from '../../api/index.ts';
-import { after, never, select, type Task, type Wait } from '../../kernel/index.ts';
+import { after, countPass, never, select, type Task, type Wait } from '../../kernel/index.ts';
 import { isStreamEnd, JsonFrame, type HttpStream } from '../../net/http/http.ts';
 
 /** Decodes a watch response, which has one JSON event per line. */
@@ -24,6 +24,7 @@ export class RestWatch<T extends KubeObject = KubeObject> {
    * @param mayShare Set if the caller won't modify the event, which saves parsing it.
    */
   *next(limitUs?: number, mayShare = false): Task<WatchEvent<T | Status> | 'timeout' | undefined> {
+    countPass();
     for (;;) {
       const line = this.#lines.shift();
       if (line !== undefined) return decodeLine(line, mayShare) as WatchEvent<T | Status>;

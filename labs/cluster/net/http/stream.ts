@@ -1,4 +1,4 @@
-import { Condition, type Task, type Wait } from '../../kernel/index.ts';
+import { Condition, countPass, type Task, type Wait } from '../../kernel/index.ts';
 import type { RequestHead, ResponseHead } from './http.ts';
 import type { HttpLink } from './link.ts';
 
@@ -108,6 +108,7 @@ export class HttpStream {
 
   /** Waits for the next frame, or returns the reason that the stream ended. */
   *receive(): Task<Frame | StreamEnd> {
+    countPass();
     for (;;) {
       const frame = this.#inbox.shift();
       if (frame !== undefined) return frame;
