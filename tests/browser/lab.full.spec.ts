@@ -318,6 +318,8 @@ test('opens on request on a phone, with buttons for the keys that a phone lacks'
 sampled(test)('detects an unresponsive worker', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
+  await lab.run('echo first');
+  await lab.run('echo second');
   await page.workers()[0]?.evaluate(() => {
     setTimeout(() => self.close());
   });
@@ -325,7 +327,9 @@ sampled(test)('detects an unresponsive worker', async ({ page }) => {
   await page.keyboard.type('date');
   const alert = lab.lab.getByRole('alert');
   await expect(alert).toContainText('hasn’t responded', { timeout: 20_000 });
-  await alert.getByRole('button', { name: 'Restart the lab' }).click();
+  await expect(alert.getByRole('option')).toHaveText([/echo second/, /echo first/]);
+  await alert.getByRole('button', { name: 'Go back' }).click();
+  await expect(lab.lab.getByText('The lab went back to just before')).toContainText('echo second');
   await lab.expectPrompt();
 });
 

@@ -1,4 +1,5 @@
 import { loading } from '../../ui/loading/report.ts';
+import GoBackForm from './GoBackForm.tsx';
 import type { LabSession } from './lab-session.ts';
 
 const reload = (): void => void loading()?.reload();
@@ -39,6 +40,7 @@ export default function FailureNote({ session }: { session: LabSession }) {
           </button>
         )}
       </div>
+      {isStopped && failure.mayRecur && <GoBackForm session={session} />}
     </div>
   );
 }

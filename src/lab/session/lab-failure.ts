@@ -11,18 +11,23 @@ export interface Failure {
   readonly cause?: CrashCause;
   /** Whether a restart would fail in the same way. */
   readonly needsReload?: boolean;
+  /** Whether the reader's inputs may have caused it, so that a replay may end in the same way. */
+  readonly mayRecur?: boolean;
   /** The underlying error message, for bug reports. */
   readonly detail?: string;
   /** The setup command of a Markdown lab that failed. */
   readonly setup?: FailedSetup & { readonly message: string };
 }
 
-const advice = 'Restart it to return to just before your last command.';
+const stopped = { advice: 'Restart it to carry on.', mayRecur: true };
 
-export const unresponsive: Failure = { what: 'The lab hasn’t responded for ten seconds.', advice };
+export const unresponsive: Failure = {
+  what: 'The lab hasn’t responded for ten seconds.',
+  ...stopped,
+};
 
 export function crashed(detail: string): Failure {
-  return { what: 'The lab stopped because of a bug in the simulator.', advice, detail };
+  return { what: 'The lab stopped because of a bug in the simulator.', ...stopped, detail };
 }
 
 /** A command in a Markdown lab's `setup` failed, which is a mistake in the file. */

@@ -43,6 +43,7 @@ import {
   type Failure,
 } from './lab-failure.ts';
 import { readLink } from './records/lab-link.ts';
+import type { Action } from './records/record-actions.ts';
 import type { LabRecord } from './records/record-format.ts';
 import { RecordStore, type UrlOptions } from './records/record-store.ts';
 import { StepNavigator } from './step-navigator.ts';
@@ -59,9 +60,6 @@ export interface SessionOptions {
 }
 
 type Question = 'wire' | 'ask-body' | 'ask-logs' | 'trace' | 'inside' | 'keep-inside' | 'inspect';
-
-/** How many times a saved lab that fails is automatically reopened one command earlier. */
-const RECOVERIES_MAX = 3;
 
 export class LabSession extends LabState {
   /** Saves this lab. Undefined if saving is turned off. */
@@ -80,7 +78,6 @@ export class LabSession extends LabState {
   #isWatching = true;
   #isHidden = false;
   #resumeSpeed = 1;
-  #recoveries = 0;
 
   constructor(words: LessonText, options: SessionOptions = {}) {
     const { addressed = {} } = options;
@@ -131,6 +128,13 @@ export class LabSession extends LabState {
     if (this.#isHidden) this.#send({ type: 'visibility', isHidden: true });
     // A new run is no use without a screen either.
     if (typeof this.#terminals.screen === 'object') this.#fail(this.#terminals.screen);
+  }
+
+  /** Restarts a stopped lab from just before `action`. The whole run becomes a previous run. */
+  restartBefore(action: Action): void {
+    const store = this.recordStore!;
+    store.cutBefore(action, branchesOf(store).leave(store.record) !== 'full');
+    this.open();
   }
 
   /** Previews a shared lab, or opens it directly if the reader has already accepted it. */
@@ -384,14 +388,6 @@ export class LabSession extends LabState {
   }
 
   #fail(failure: Failure): void {
-    const { value: boot } = this.boot;
-    // Don't truncate the record after a failed download, which the last input didn't cause.
-    const isDownload = failure.cause !== undefined;
-    const { recordStore } = this;
-    if (recordStore && !isDownload && (boot === 'ready' || boot === 'replaying')) {
-      branchesOf(recordStore).leave(recordStore.record);
-      if (recordStore.cutLast() && this.#recoveries++ < RECOVERIES_MAX) return this.open();
-    }
     this.#endRun({ type: 'fail', failure }, 'failed');
   }
 }

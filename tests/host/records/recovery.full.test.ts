@@ -1,4 +1,4 @@
-// A command that hangs the lab must not hang it again on every reload.
+// After a hang, the reader can always get their lab back, and only they decide what's left out.
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { LabServer } from '../../../labs/host/server/lab-server.ts';
 import { parts } from '../../../labs/host/parts.ts';
@@ -63,14 +63,23 @@ async function load(columns: number, ...lines: string[]): Promise<LabSession> {
 
 const saved = ({ recordStore }: LabSession): string[] => previewActions(recordStore!.inputs.value);
 
-it.each(['hang', 'sleep 4; hang'])(
-  'a lab that hung on `%s` reopens just before that command, and names it',
+function goBackBefore(session: LabSession, line: string): void {
+  const actions = session.recordStore!.listPlayed();
+  session.restartBefore(actions.find(({ name }) => splitCodeSpans(name)[1] === line)!);
+}
+
+it.each(['hang', 'sleep `echo 4`; hang'])(
+  'a lab that hung on `%s` asks again after a reload, and can go back to before it',
   async (line) => {
     (await load(90, 'echo kept', line)).close();
     const session = await load(100);
     await pass(25);
+    expect(session.failure.value).toMatchObject({ mayRecur: true });
+    expect(saved(session)).toHaveLength(2);
+    goBackBefore(session, line);
+    await pass(25);
     expect([session.boot.value, session.failure.value]).toEqual(['ready', undefined]);
-    expect(session.recordStore!.note.value).toContain(`after \`${line}\` on workstation`);
+    expect(splitCodeSpans(session.recordStore!.note.value)[1]).toBe(line);
     expect(saved(session)).toEqual(['`echo kept` on workstation']);
     expect(previewActions(branchesOf(session.recordStore!).all.value[0]!.inputs)).toHaveLength(2);
     session.close();
@@ -79,19 +88,29 @@ it.each(['hang', 'sleep 4; hang'])(
 );
 
 it('notices a hang without a key press, even in the first command', async () => {
-  const session = await load(80, 'sleep 2; hang');
+  const session = await load(80, 'sleep 2; hang', 'echo typed ahead');
   await pass(20);
   expect(session.failure.value?.what).toContain('hasn’t responded');
-  session.open();
-  expect(session.recordStore!.note.value).toContain('`sleep 2; hang`');
+  goBackBefore(session, 'sleep 2; hang');
+  await pass(20);
+  expect([session.failure.value, saved(session)]).toEqual([undefined, []]);
 });
 
-it('attributes a hang to the running command, not to one typed ahead', async () => {
-  const session = await load(80, 'sleep `echo 3`; hang', 'echo innocent');
-  await pass(20);
-  session.open();
-  expect(splitCodeSpans(session.recordStore!.note.value)[1]).toBe('sleep `echo 3`; hang');
-  expect(saved(session)).toEqual([]);
+it('neither blames nor drops any command after a delayed hang', async () => {
+  const lines = ['echo first', '(sleep 6; hang) &', 'echo innocent', 'echo also innocent'];
+  const all = lines.map((line) => `\`${line}\` on workstation`);
+  const session = await load(80, ...lines);
+  for (let restarts = 0; restarts < 2; restarts++) {
+    await pass(25);
+    expect(session.failure.value?.what).toContain('hasn’t responded');
+    session.open();
+    expect([saved(session), session.recordStore!.note.value]).toEqual([all, '']);
+  }
+  await pass(25);
+  goBackBefore(session, '(sleep 6; hang) &');
+  await pass(25);
+  expect([session.failure.value, saved(session)]).toEqual([undefined, all.slice(0, 1)]);
+  expect(previewActions(branchesOf(session.recordStore!).all.value[0]!.inputs)).toEqual(all);
 });
 
 it('doesn’t mistake a paused lab for a hung one', async () => {

@@ -8,10 +8,6 @@ export interface Action {
   /** The index of its first input. */
   readonly index: number;
   readonly name: string;
-  /**
-   * False for keys typed while a program was running, since the program may never have read them.
-   */
-  readonly startsWork: boolean;
 }
 
 interface OpenLine {
@@ -25,7 +21,7 @@ export function listActions(inputs: readonly RecordedInput[]): Action[] {
   const terminals = new Map<string, OpenLine>();
   for (const [index, { input, isAtPrompt }] of inputs.entries()) {
     if (input.type === 'fault' || input.type === 'http' || input.type === 'write-file') {
-      actions.push({ index, name: describeInput(input), startsWork: true });
+      actions.push({ index, name: describeInput(input) });
     }
     if (input.type !== 'type') continue;
     const { terminal, text } = input;
@@ -35,11 +31,11 @@ export function listActions(inputs: readonly RecordedInput[]): Action[] {
     for (const line of open.line.type(text)) {
       const when = isAtPrompt ? '' : ' (typed while a program ran)';
       const name = `${codeSpan(line)} on ${terminal}${when}`;
-      actions.push({ index: open.index, name, startsWork: isAtPrompt === true });
+      actions.push({ index: open.index, name });
       open.index = index;
     }
     if (text.includes('\x03') && !isAtPrompt) {
-      actions.push({ index, name: `Ctrl-C on ${terminal}`, startsWork: false });
+      actions.push({ index, name: `Ctrl-C on ${terminal}` });
     }
   }
   for (const [terminal, { index, line }] of terminals) {
@@ -47,22 +43,9 @@ export function listActions(inputs: readonly RecordedInput[]): Action[] {
     if (text === undefined) continue;
     const name = `${codeSpan(text)} on ${terminal} (not entered)`;
     const next = actions.findIndex((action) => action.index > index);
-    const action = { index, name, startsWork: inputs[index]!.isAtPrompt === true };
-    actions.splice(next < 0 ? actions.length : next, 0, action);
+    actions.splice(next < 0 ? actions.length : next, 0, { index, name });
   }
   return actions;
-}
-
-/**
- * Finds the likeliest cause of a hang: the last action that started work, and any keys typed after
- * it.
- */
-export function findSuspect(inputs: readonly RecordedInput[]): Action | undefined {
-  const actions = listActions(inputs);
-  const last = actions.at(-1);
-  const started = actions.findLast(({ startsWork }) => startsWork) ?? last;
-  if (started === undefined || started === last) return started;
-  return { ...started, name: `${started.name}, or what you typed next` };
 }
 
 /** One line per action for a link's preview, with repeats counted instead of listed. */

@@ -58,7 +58,7 @@ export interface RecordHead {
   readonly isRewound?: true;
   /** The state of a solution that was still running. */
   readonly solving?: SolverProgress;
-  /** A description of the input that crashed or hung the lab. */
+  /** The first action that was left out when the lab went back after a crash or hang. */
   readonly endedBy?: string;
 }
 

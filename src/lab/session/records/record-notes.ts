@@ -25,10 +25,12 @@ const NAME_MAX = 160;
 const VALUE_MAX = 40;
 const GUESSES_NAMED = 5;
 
+export function shortenAction(name: string): string {
+  return name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 80)}…${name.slice(-70)}` : name;
+}
+
 export function formatRecovery(action: string): string {
-  const name =
-    action.length > NAME_MAX ? `${action.slice(0, NAME_MAX - 80)}…${action.slice(-70)}` : action;
-  return `The lab stopped responding after ${name}. It has been restored to just before that.`;
+  return `The lab went back to just before ${shortenAction(action)}. What you did from then on is under “Previous runs” in the clock menu.`;
 }
 
 /** Returns '' while the record has room. */

@@ -21,7 +21,7 @@ import { readTicks } from '../../../progress/ticks.ts';
 import { replayOf, type RunHead } from './replay-request.ts';
 import { StepPasses } from './step-passes.ts';
 import { nameRun } from '../opening/choose-run.ts';
-import { findSuspect, listActions } from './record-actions.ts';
+import { listActions, type Action } from './record-actions.ts';
 import { storedKeys, textKeysOf, withDatabase } from './file-texts.ts';
 import { headKey, LARGE_FORMAT, parseRecord, RECORD_FORMAT } from './record-format.ts';
 import type { LabRecord } from './record-format.ts';
@@ -71,8 +71,6 @@ export class RecordStore {
   #textKeys = '';
   /** Whether a write is waiting for IndexedDB. */
   #isDeferred = false;
-  /** How many inputs the running lab was opened with. */
-  #restored = 0;
   /** Whether the reader has used the lab in this tab. */
   #isUsed = false;
   #hasUnstored = false;
@@ -82,7 +80,7 @@ export class RecordStore {
   #isRefused = false;
   /**
    * Suspends writes until the reader's next input. Set when the stored record comes from another
-   * build, or contains an input that crashes this one.
+   * build, or is the only copy of a run that was cut short.
    */
   #isWaiting = false;
   /** How many inputs have been replayed so far. Undefined outside a replay. */
@@ -190,8 +188,7 @@ export class RecordStore {
     const passed = isRewound ? this.passedSteps.by(0) : [...new Set([...head.passed, ...given])];
     const request = { type: 'open', lesson, passed, ...(seed !== undefined && { seed }) } as const;
     if (endedBy !== undefined) this.note.value = formatRecovery(endedBy);
-    this.#restored = this.inputs.value.length;
-    this.#expectsEcho = this.#restored > 0;
+    this.#expectsEcho = this.inputs.value.length > 0;
     if (this.inputs.value.length === 0) return { ...request, ...this.#start };
     if (build !== this.#build) this.#isWaiting = true;
     this.#played = 0;
@@ -233,30 +230,29 @@ export class RecordStore {
     if (this.#head !== undefined && this.#played === undefined) this.#writeHead();
   }
 
+  /** The actions that had begun when the lab stopped. Of several pasted together, only the first. */
+  listPlayed(): Action[] {
+    const actions = listActions(this.inputs.value);
+    const played = this.#played ?? Infinity;
+    return actions.filter(({ index }, at) => index < played && index !== actions[at - 1]?.index);
+  }
+
   /**
-   * Call after a crash or hang. Truncates the record just before the last action that the reader
-   * started.
+   * Ends the record just before an action that the reader chose. Its passed steps stay passed.
    *
-   * @returns true if that action was being replayed from the saved record, false if it was new
+   * @param isCopied Whether the whole run is stored elsewhere. If not, it isn't overwritten until
+   * the reader's next input.
    */
-  cutLast(): boolean {
+  cutBefore({ index, name }: Action, isCopied: boolean): void {
     const inputs = this.inputs.value;
-    // If the record filled up during this run, the input that hung the lab wasn't recorded.
-    if (inputs.length >= INPUTS_KEPT && this.#restored < INPUTS_KEPT) return false;
-    const last = findSuspect(inputs.slice(0, this.#played));
-    if (last === undefined || this.#head === undefined) return false;
-    // If the replay failed with commands still to go, keep those in storage until the reader's next
-    // input, since they worked when they were recorded.
-    this.#isWaiting ||= listActions(inputs.slice(this.#played ?? inputs.length)).some(
-      (one) => one.startsWork,
-    );
+    this.#isRecording ||= this.#stored > 0 && this.isCurrent;
     this.#played = undefined;
-    this.inputs.value = inputs.slice(0, last.index);
-    this.#unchanged = Math.min(this.#unchanged, last.index);
-    this.#head = { ...this.#head, endUs: inputs[last.index]!.atUs, endedBy: last.name };
+    this.inputs.value = inputs.slice(0, index);
+    this.#unchanged = Math.min(this.#unchanged, index);
+    this.#head = { ...this.#head!, endUs: inputs[index]!.atUs, endedBy: name };
     this.passedSteps = new StepPasses(this.record);
-    if (!this.#isWaiting) this.#write();
-    return last.index < this.#restored;
+    if (isCopied) this.#write();
+    else this.#isWaiting = true;
   }
 
   /** Discards the run and its ticks. The course's progress is kept: see progress/ticks.ts. */

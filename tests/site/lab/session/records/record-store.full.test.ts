@@ -124,21 +124,21 @@ describe('a lab saved in the browser', () => {
     });
   });
 
-  it('drops the input that crashed the lab, and names it', () => {
+  it('goes back to before the action that the reader chose, and names it', () => {
     const { keeper } = open();
-    keeper.handleReply(recorded(0, typed(1, 'a\r'), typed(2, 'kubectl apply -f x\r')));
-    keeper.cutLast();
+    keeper.handleReply(recorded(0, typed(1, 'a\r'), typed(2, 'kubectl apply -f x\rls\r')));
+    keeper.cutBefore(keeper.listPlayed().at(-1)!, true);
     const { keeper: next, request } = open();
     expect(request.replay).toMatchObject({ record: [{ atUs: 1 }], endUs: 2 });
-    expect(next.note.value).toContain('after `kubectl apply -f x` on workstation');
+    expect(next.note.value).toContain('before `kubectl apply -f x` on workstation');
   });
 
-  it('replays up to an input that crashed the replay, and keeps the rest stored', () => {
+  it('offers only what a failed replay reached, and keeps a run that has no copy stored', () => {
     open().keeper.handleReply(recorded(0, ...lines(9)));
     const before = new Map(storage.texts);
     const { keeper } = open();
     keeper.handleReply({ type: 'replaying', inputs: 4, nowUs: 4, endUs: 9 });
-    keeper.cutLast();
+    keeper.cutBefore(keeper.listPlayed().at(-1)!, false);
     expect(keeper.open().replay?.record).toHaveLength(3);
     expect(keeper.note.value).toContain('`echo 3`');
     expect(storage.texts).toEqual(before);
@@ -211,7 +211,6 @@ describe('a lab saved in the browser', () => {
     });
     keeper.leave();
     expect(open().request.replay).toMatchObject({ endUs: 10_000 });
-    keeper.cutLast();
     expect(keeper.record?.inputs).toHaveLength(10_000);
     expect(keeper.record?.head.endUs).toBe(10_000);
   });
