@@ -45,7 +45,7 @@ export const STARTUPS = { restarting: 'keeps restarting', unfinished: 'can’t f
 /** What a component lacked, by the error that it exits with. */
 const NEEDS: readonly (readonly [component: RegExp, error: RegExp, lack: string])[] = [
   [/./, /no space left/i, 'its disk was full'],
-  [/apiserver/, /storage|context deadline exceeded|:2379|etcd/, 'it couldn’t use etcd'],
+  [/apiserver/, /storage|context deadline exceeded|:2379|etcd|ip-repair/, 'it couldn’t use etcd'],
   [/scheduler|manager/, /leader ?election lost|:6443/i, 'it couldn’t use the API'],
   [/kubelet/, NO_RUNTIME, 'it couldn’t use the container runtime'],
 ];
