@@ -170,7 +170,7 @@ export interface Incident {
   readonly topology?: TopologySpec;
   /**
    * Fixes the cluster's versions, add-ons and behavior: see labs/cluster/kernel/generations.ts.
-   * Default: 1 for a team's incident, or else the latest
+   * Saved attempts keep the one that they had. Default: the latest
    */
   readonly clusterGeneration?: number;
   /**

@@ -1,13 +1,13 @@
 /**
  * Which generation (labs/cluster/kernel/generations.ts) a topology has, and what follows from it.
  *
- * Records and links store the number, and a team's TypeScript labs and incidents stay on the first
- * until they set `clusterGeneration`. See docs/compatibility.md.
+ * Records and links store the number, and a new run gets the latest unless its lab sets
+ * `clusterGeneration`. See docs/compatibility.md.
  */
 import { defaultSettings, generations, type Generation } from '../cluster/kernel/index.ts';
 import type { TopologySpec } from './spec.ts';
 
-/** For whatever was saved or written before it could name a generation. */
+/** For whatever was saved before it could name a generation. */
 export const FIRST_GENERATION = 1;
 /** For new labs. */
 export const LATEST_GENERATION = generations.length;

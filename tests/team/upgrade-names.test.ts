@@ -54,6 +54,8 @@ test('after the upgrade steps, the lab loads, stays on generation 1 and can be s
   const { lesson } = (await import(file)) as { lesson: TeamLesson };
   const lab = toLesson('team/silent-worker', lesson);
   expect(findFault(lab)).toBe('');
+  const { incident } = await import(resolve(folder, 'incidents/checkout-down.ts'));
+  expect(incident).toMatchObject({ clusterGeneration: 1 });
 
   const session = await openSession({ lesson: lab });
   expect(session.cluster.topology.generation).toBe(1);

@@ -38,7 +38,7 @@ export function copyKept(): string {
   return folder;
 }
 
-/** Renames `words.ts`, and replaces each earlier name in the folder's labs. */
+/** Renames `words.ts`, replaces each earlier name, and keeps what has no pin on generation 1. */
 export function upgradeLabs(folder: string): string {
   for (const file of globSync(`${folder}/labs/*/words.ts`)) {
     renameSync(file, join(dirname(file), 'steps.ts'));
@@ -49,6 +49,11 @@ export function upgradeLabs(folder: string): string {
       text = text.replaceAll(new RegExp(`(?<!\\w)${earlier}\\b`, 'g'), now);
     }
     writeFileSync(file, text);
+  }
+  for (const file of globSync([`${folder}/labs/*/lesson.ts`, `${folder}/incidents/*.ts`])) {
+    const text = readFileSync(file, 'utf8');
+    if (text.includes('clusterGeneration')) continue;
+    writeFileSync(file, text.replace(/^ {2}topology: /m, '  clusterGeneration: 1,\n$&'));
   }
   return folder;
 }

@@ -1,6 +1,6 @@
 import type { Addition, Cause, NamedIncident, Scenario } from '../../incidents/incident.ts';
 import { topologyOf } from '../../incidents/shop.ts';
-import { FIRST_GENERATION, LATEST_GENERATION } from '../../topology/generations.ts';
+import { LATEST_GENERATION } from '../../topology/generations.ts';
 import { shiftVersions } from '../../topology/shift-versions.ts';
 import type { TopologySpec } from '../../topology/spec.ts';
 import {
@@ -18,8 +18,8 @@ export function incidentLab(incident: NamedIncident, attempt: string): Lab {
   const isHelpOff = attempt.endsWith(NO_HINTS);
   const code = isHelpOff ? attempt.slice(0, -NO_HINTS.length) : attempt;
   const scenario = { ...scenarioOf(incident, code), isHelpOff };
-  const unset = incident.id.startsWith('team/') ? FIRST_GENERATION : LATEST_GENERATION;
-  const topology = { ...topologyOf(incident), generation: incident.clusterGeneration ?? unset };
+  const { clusterGeneration: generation = LATEST_GENERATION } = incident;
+  const topology = { ...topologyOf(incident), generation };
   return {
     words: {
       id: incidentLabId(incident.id, attempt),

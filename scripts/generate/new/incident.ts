@@ -15,7 +15,7 @@ export const incident: Incident = {
   assumes: ['rollouts', 'lifecycle'],
   // One control plane node and two workers. CoreDNS and the shop are always added.
   topology: stackedTopology(1, 2),
-  // Keeps the cluster's versions and behavior when you upgrade. Without it, you get generation 1.
+  // Keeps the cluster's versions and behavior when you upgrade. Without it, you get the latest.
   clusterGeneration: 10,
   // The healthy system before the incident. A line runs on the workstation.
   setup: [

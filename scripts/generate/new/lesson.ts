@@ -8,6 +8,6 @@ export const lesson: Lesson = {
   seed: '%NAME%',
   // One control plane node and two workers.
   topology: stackedTopology(1, 2),
-  // Keeps the cluster's versions and behavior when you upgrade. Without it, you get generation 1.
+  // Keeps the cluster's versions and behavior when you upgrade. Without it, you get the latest.
   clusterGeneration: 10,
 };

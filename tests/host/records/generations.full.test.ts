@@ -7,6 +7,7 @@ import { readDocument } from '../../../labs/host/markdown/read-document.ts';
 import { openSession } from '../../../labs/host/open-session.ts';
 import { decodeLabFileLink, encodeLabFile } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabDocument, LabSource } from '../../../labs/host/protocol/lab-file.ts';
+import { formatSeed } from '../../../labs/host/protocol/seed.ts';
 import { startingCluster } from '../../../labs/host/records/index.ts';
 import { findIncident } from '../../../labs/incidents/index.ts';
 import { findProblem } from '../../../labs/incidents/validate.ts';
@@ -14,7 +15,7 @@ import { findFault } from '../../../labs/lessons/kit/definition/check-lesson.ts'
 import { findLesson } from '../../../labs/lessons/index.ts';
 import type { Lesson } from '../../../labs/lessons/kit/definition/lesson.ts';
 import { toLesson } from '../../../labs/lessons/kit/teams/team.ts';
-import { generationOf } from '../../../labs/topology/generations.ts';
+import { generationOf, LATEST_GENERATION } from '../../../labs/topology/generations.ts';
 import { parseRecord, type LabRecord } from '../../../src/lab/session/records/record-format.ts';
 import { incident as teamIncident } from '../../team/kept/incidents/checkout-down.ts';
 import { lesson as pinnedLesson } from '../../team/kept/9e5be51b/labs/silent-worker/lesson.ts';
@@ -91,17 +92,25 @@ describe('a course lab', () => {
 describe('a team’s', () => {
   const { clusterGeneration: _, ...teamLesson } = pinnedLesson;
 
-  it('lab keeps etcd 3.5 until it opts in, and so do its saved runs afterwards', () => {
-    const optedIn = toLesson('team/own', { ...teamLesson, clusterGeneration: 2 });
-    expect(etcdOf(toLesson('team/own', teamLesson))).toBe('3.5');
-    expect(etcdOf(optedIn)).toBe('3.6');
-    expect(etcdOf(optedIn, savedSeed(5))).toBe('3.5');
+  const incident = { ...teamIncident, id: 'team/checkout-down' };
+  const labOn = (pin: { clusterGeneration?: number }): Lesson[] => [
+    toLesson('team/own', { ...teamLesson, ...pin }),
+    incidentLab({ ...incident, ...pin }, '1aaaaa'),
+  ];
+  const generationIn = (lab: Lesson): number | undefined => startingCluster(lab).generation;
+
+  it('lab and incident get the latest generation, unless they pin one', () => {
+    expect(labOn({}).map(generationIn)).toEqual([LATEST_GENERATION, LATEST_GENERATION]);
+    expect(labOn({ clusterGeneration: 1 }).map((lab) => etcdOf(lab))).toEqual(['3.5', '3.5']);
+    expect(labOn({ clusterGeneration: 2 }).map((lab) => etcdOf(lab))).toEqual(['3.6', '3.6']);
   });
 
-  it('incident keeps etcd 3.5 until it opts in', () => {
-    const incident = { ...teamIncident, id: 'team/checkout-down' };
-    expect(etcdOf(incidentLab(incident, '1aaaaa'))).toBe('3.5');
-    expect(etcdOf(incidentLab({ ...incident, clusterGeneration: 2 }, '1aaaaa'))).toBe('3.6');
+  it('saved runs and attempts stay on generation 1 without a pin', () => {
+    for (const [at, lab] of labOn({}).entries()) {
+      const seed = formatSeed(startingCluster(labOn({ clusterGeneration: 1 })[at]!));
+      expect(startingCluster(lab, seed).generation).toBe(1);
+      expect(etcdOf(lab, savedSeed(5))).toBe('3.5');
+    }
   });
 
   it.each([0, 1.5, 3.6, 99])('`clusterGeneration` can’t be %d', (clusterGeneration) => {

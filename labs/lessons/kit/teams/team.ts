@@ -5,7 +5,7 @@
  * Bundles include them at build time, through the `#team` alias. When Node runs the source
  * directly, as in `npm run lab`, they're read from disk.
  */
-import { FIRST_GENERATION } from '../../../topology/generations.ts';
+import { LATEST_GENERATION } from '../../../topology/generations.ts';
 import type { TopologySpec } from '../../../topology/spec.ts';
 import type { Lesson } from '../definition/lesson.ts';
 import { importEach, listFolder, teamPath } from '../loading/node-files.ts';
@@ -17,7 +17,7 @@ export interface TeamLesson extends Omit<Lesson, 'starts' | 'words'> {
   readonly words: TeamLessonText;
   /**
    * Fixes the cluster's versions, add-ons and behavior: see labs/cluster/kernel/generations.ts.
-   * Saved labs keep the one that they had. Default: 1
+   * Saved labs keep the one that they had. Default: the latest
    */
   readonly clusterGeneration?: number;
   /** Optional if every step starts from a healthy cluster. */
@@ -36,7 +36,7 @@ export const teamLessons: readonly Lesson[] = Object.entries(found).flatMap(([fi
 );
 
 export function toLesson(id: string, lesson: TeamLesson): Lesson {
-  const { clusterGeneration: generation = FIRST_GENERATION } = lesson;
+  const { clusterGeneration: generation = LATEST_GENERATION } = lesson;
   // Don't fail on a missing topology here. check-lesson.ts reports it to the lab's author.
   const read = (topology: TopologySpec) => topology && { ...topology, generation };
   return {
