@@ -48,7 +48,6 @@ Options for serve and export:
   --labs DIR        Add each Markdown file in DIR to the site, at /labs/NAME/
 
 Options for test:
-  --strict          Also fail a file that wasn't shown to work
   --output FORMAT   text (the default), junit or json
 
 Options for link:
@@ -94,7 +93,7 @@ async function run(args) {
   if (args[0] === 'test') {
     await runPacked('lab', ['--test', ...args.slice(1)], 'test:lab -- FILE.md');
     const folders = args.slice(1).filter((arg) => existsSync(arg) && statSync(arg).isDirectory());
-    if (!process.exitCode && args.includes('--strict'))
+    if (!process.exitCode)
       await checkFolders(folders).catch((error) => {
         throw new Error(`\nThe labs passed, but --labs would refuse the folder:\n${error.message}`);
       });

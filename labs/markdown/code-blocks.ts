@@ -37,7 +37,7 @@ export function readCodeBlock(
   const fail = (message: string): never => {
     throw new LabFileError(line, message);
   };
-  const { language, marks, on, title } = readInfo(unwrapAttributes(element.info), fail);
+  const { bare, language, marks, on, title } = readInfo(unwrapAttributes(element.info), fail);
   const isMarked = marks.length > 0 || on !== undefined;
   if (title !== undefined && FILE_NAME.test(title)) {
     if (isMarked) fail(`${title} is a file for the workstation, so it takes only a \`title\`.`);
@@ -68,7 +68,9 @@ export function readCodeBlock(
   refuseLogins(commands, 'Start the block with ```sh check on=HOST instead.');
   if (commands.length === 0) fail('This check has no command, so it would always pass.');
   const message = readLeadingComment(code);
-  return { kind: 'check', ...contents, checks: blocks.map((block) => ({ ...block, message })) };
+  const reach = bare.includes('unreachable') && { allowsUnreachable: true as const };
+  const checks = blocks.map((block) => ({ ...block, message, ...reach }));
+  return { kind: 'check', ...contents, checks };
 }
 
 function readAsWritten(
@@ -109,6 +111,8 @@ export function readAttribute({ info }: CodeElement, name: string): string | und
 
 interface Info {
   readonly language: string;
+  /** All the words without a value. */
+  readonly bare: readonly string[];
   readonly marks: readonly string[];
   readonly on: string | undefined;
   readonly title: string | undefined;
@@ -141,6 +145,7 @@ function readInfo(info: string, fail: (message: string) => never): Info {
   }
   return {
     language: languageOf(info),
+    bare,
     marks: MARKS.filter((mark) => bare.includes(mark)),
     on: values.get('on'),
     title: values.get('title'),

@@ -15,6 +15,7 @@ import { collectMistakes, type Mistakes } from './mistakes.ts';
 import { chooseGeneration, withSavedCluster, type SavedCluster } from './saved-cluster.ts';
 import { readSections, type Section } from './sections.ts';
 import { annotateCommands, listValues } from './settings/annotate.ts';
+import { findSkipComments } from './skip-comments.ts';
 import { decodeLabFile, normalizeText, straightenShell } from './text.ts';
 import { DEBRIEF, findSpoilers, findUnsetVariables } from './warnings.ts';
 
@@ -105,7 +106,8 @@ export function readLabFile(
   const notes = { values, lookups, manualSteps, skippedLines, inlineCommands, warnings };
   const naming = { id, title, isTitleInFrontmatter: frontmatter.title !== undefined };
   const kind = { isIncident, isAdapted, hasLabSettings };
-  return { ...naming, ...kind, ...cluster, visibleText, ...notes, ...outline };
+  const skipComments = findSkipComments(lines, elements, sections);
+  return { ...naming, ...kind, ...cluster, visibleText, skipComments, ...notes, ...outline };
 }
 
 interface Parsed {

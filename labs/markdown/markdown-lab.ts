@@ -76,6 +76,15 @@ export interface CommandBlock {
 export interface CheckBlock extends CommandBlock {
   /** Shown to the reader until the check passes. */
   readonly message: string;
+  /** Set by the word `unreachable`: it may pass although a client got no answer. */
+  readonly allowsUnreachable?: true;
+}
+
+/** The lines of a section whose untested commands are left out on purpose. */
+export interface SkipComment {
+  readonly line: number;
+  readonly endLine: number;
+  readonly reason: string;
 }
 
 /** A `##` section that has a check, together with the sections before it that have none. */
@@ -133,6 +142,7 @@ export interface MarkdownLab {
   readonly manualSteps: readonly ManualStep[];
   /** The opening fences of the `skip` blocks. */
   readonly skippedLines: readonly number[];
+  readonly skipComments: readonly SkipComment[];
   /** Steps that are written as inline code, and so aren't run. */
   readonly inlineCommands: readonly Command[];
   /** Whether the file has `quorate:` settings, in which case the adapter leaves it alone. */

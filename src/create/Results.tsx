@@ -10,7 +10,6 @@ const labels = { error: '', warning: ', warning', info: ', note' };
 const verdicts = {
   running: 'Testing on a separate cluster…',
   passed: 'The test passed.',
-  incomplete: 'No errors, but not shown to work.',
   failed: 'The test failed.',
   cancelled: 'The test was cancelled.',
   crashed: 'The test couldn’t finish.',
@@ -74,7 +73,7 @@ export default function Results({ bench }: { bench: Workbench }) {
 
 function Verdict({ isOutdated, test }: { test: LabTest; isOutdated: boolean }) {
   const { caveat, counts } = test.summary ?? {};
-  const state = test.state.value === 'passed' && caveat ? 'incomplete' : test.state.value;
+  const state = test.state.value;
   const summary = [caveat, counts].filter(Boolean).join(' ');
   return (
     <p class={`q-create-verdict is-${isOutdated ? 'outdated' : state}`}>

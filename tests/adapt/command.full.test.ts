@@ -43,8 +43,8 @@ test('counts the manual steps, and the test says that they weren’t run', () =>
   expect(stdout).toMatch(
     /1 of 2 commands passed, and 1 is manual.*\n  The procedure wasn’t tested/,
   );
-  expect(stdout).toContain(`\nNo errors, but not shown to work: ${path}\n1 passed, 0 failed\n`);
-  expect(status).toBe(0);
+  expect(stdout).toContain('\n0 passed, 1 failed\n');
+  expect(status).toBe(1);
 }, 60_000);
 
 test('explains a redirection to the file itself', () => {

@@ -138,10 +138,11 @@ test('adapts a runbook, and shows its reader the value and the manual step', asy
   // The buttons move when the error clears.
   await expect(dialog).not.toContainText('at most 500');
   await click('Apply and test');
-  await expect(results).toContainText('No errors, but not shown to work.', { timeout: 60_000 });
-  await expect(results).toContainText('The procedure wasn’t tested');
+  await expect(results).toContainText('The procedure wasn’t tested', { timeout: 60_000 });
+  await expect(results).toContainText('The test failed.');
   await expect(results).toContainText('1 is manual');
-  await expect(results).toContainText('note: terraform apply is a manual step.');
+  await expect(results).toContainText('terraform apply is a manual step.');
+  await expect(results).toContainText('add the line <!-- skip: REASON --> to its section.');
 
   await Promise.all([page.waitForEvent('load'), click('Run')]);
   await lab.expectPrompt();

@@ -84,7 +84,7 @@ test('a new file can be linked to and exported', () => {
   fs.mkdirSync(join(folder, 'strict'));
   fs.writeFileSync(join(folder, 'strict/lab.md'), '---\ncluster: etcd-3\n---\n```sh\ntrue\n```');
   fs.writeFileSync(join(folder, 'strict/path.md'), '- [a](lab.md)\n- [b](/strat/)');
-  expect(quorate('test', 'strict', '--strict')).toMatchObject({
+  expect(quorate('test', 'strict')).toMatchObject({
     status: 1,
     stderr: expect.stringMatching(/path\.md:2: .*mean `\/start\/`/),
   });

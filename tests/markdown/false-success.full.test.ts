@@ -1,4 +1,4 @@
-// A test that passes must say what it didn't run, and what failed along the way.
+// A test fails if part of the procedure didn't run, or failed along the way.
 import { expect, test } from 'vitest';
 import { testLab } from '../../labs/host/markdown/test-lab.ts';
 import { openSession } from '../../labs/host/open-session.ts';
@@ -20,8 +20,8 @@ async function run(...parts: string[]) {
 test('a restore that became manual is counted, and wasn’t tested', async () => {
   const runbook = sh('date', 'docker stop etcd', 'etcdctl snapshot restore a.db', 'watch date');
   expect(await run(adaptRunbook(`${cluster}\n${runbook}`).text)).toMatchObject({
-    hasPassed: true,
-    counts: '1 of 4 commands passed, and 3 are manual. 0 errors, 0 warnings, 3 notes.',
+    hasPassed: false,
+    counts: '1 of 4 commands passed, and 3 are manual. 2 errors, 0 warnings, 1 note.',
     commands: { total: 4, passed: 1, failed: 0, manual: 3, unreached: 0 },
     caveat: expect.stringMatching(/^The procedure wasn’t tested: .* lines \d+ and \d+ didn’t run/),
   });
@@ -82,7 +82,7 @@ test('a hidden failure isn’t a pass, unless the author expects it', async () =
   expect(result.problems.map((problem) => parseInt(problem, 10))).toEqual(lines);
   expect(result.problems[0]).toContain('`ls no` exited with code 2, but');
   expect(result).toMatchObject({
-    hasPassed: true,
+    hasPassed: false,
     passed: [],
     commands: { passed: expected.length + 2, failed: hidden.length, unreached: 0 },
     caveat: expect.stringContaining('failed'),

@@ -86,7 +86,7 @@ test('an unset variable and a `skip` block don’t fail a file', async () => {
   );
 });
 
-test('a manual step is a note, and `wait` lets time pass', async () => {
+test('a manual step is an error, and `wait` lets time pass', async () => {
   const rules = '[{ match: rsync, manual: No rsync. }, { match: ls, wait: 9 }]';
   await expectReport(
     [
@@ -94,9 +94,9 @@ test('a manual step is a note, and `wait` lets time pass', async () => {
       fence('sh', 'rsync backup:b.db .', '(sleep 5; touch a) &', 'ls a', 'cat b.db'),
     ],
     [
-      /^6: note: .* manual step\. No rsync\./,
+      /^6: `rsync.* manual step\. No rsync\. To skip it on purpose/,
       /^9: .*the manual step on line 6/,
-      /2 of 4 commands passed, and 1 is manual.* note\.$/,
+      /2 of 4 commands passed, and 1 is manual\. 2 errors.* notes\.$/,
     ],
   );
 });

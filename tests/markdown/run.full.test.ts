@@ -128,7 +128,7 @@ test('a check that times out leaves no process behind', async () => {
   expect(processes.filter(({ argv }) => argv[0] === 'sleep').length).toBeLessThanOrEqual(1);
 });
 
-test('an unknown program is a warning where its exit code is hidden or allowed', async () => {
+test('an unknown program is named where its exit code is hidden or allowed', async () => {
   const warnings: string[] = [];
   const file = read(cluster, fence('sh', 'aa | cat'), fence('sh fails', 'bb', 'false'));
   await testLab(
@@ -136,10 +136,12 @@ test('an unknown program is a warning where its exit code is hidden or allowed',
     {
       ...quiet,
       warn: ({ line, message }) => warnings.push(`${line}: ${message}`),
+      fail: ({ line }) => warnings.push(`${line}: error`),
     },
     openSession,
   );
   expect(warnings).toEqual([
+    '5: error',
     '5: There is no `aa` on this host.',
     '8: There is no `bb` on this host.',
   ]);

@@ -19,21 +19,42 @@ test('a folder’s labs are tested in order, and its pages of text are skipped',
   expect(code).toBe(0);
 });
 
+const SKIPPED = fence('sh skip', 'terraform apply');
+const ON_PURPOSE = '\n<!-- skip: It needs our cloud. -->\n';
+
 test.each([
-  ['a hidden failure', lab(fence('sh', 'ls none; true'))],
-  ['a step that didn’t run', lab(fence('sh', 'true'), fence('sh skip', 'terraform apply'))],
-  ['nothing but `skip` blocks', fence('sh skip', 'terraform apply')],
-])('only --strict fails a file with %s', async (_, text) => {
-  const files = { 'a.md': text, 'b.md': PASSES };
-  expect((await runTest(files)).code).toBe(0);
-  const { code, stdout } = await runTest(files, '--strict');
-  expect(stdout).toMatch(/not shown to work: a\.md\n1 passed, 1 failed\n$/);
+  ['a hidden failure', lab(fence('sh', 'ls none; true')), /a\.md:5: `ls none` exited with code 2/],
+  ['a step that didn’t run', lab(fence('sh', 'true'), SKIPPED), /a\.md:7: .*<!-- skip: REASON -->/],
+  ['nothing but `skip` blocks', SKIPPED, /a\.md:1: .*<!-- skip: REASON -->/],
+  [
+    'a check that got no answer',
+    // `false` shortens the wait for the check, and the pin saves trying other generations.
+    lab(
+      fence('sh', 'lab stop etcd-1 etcd; touch b; false'),
+      fence('sh check', 'ls b', '! curl -s http://etcd-1:2379/version | grep a'),
+    ).replace('cluster:', 'clusterGeneration: 9\ncluster:'),
+    /a\.md:8: .*`curl -s http:\S+` got no answer.*sh check unreachable/,
+  ],
+])('a file fails with %s', async (_, text, message) => {
+  const { code, stdout } = await runTest({ 'a.md': text, 'b.md': PASSES });
+  expect(stdout).toMatch(message);
+  expect(stdout).toMatch(/\n1 passed, 1 failed\n$/);
   expect(code).toBe(1);
 });
 
-test('--strict allows a page of text, but needs a lab too', async () => {
-  expect((await runTest({ 'a.md': PATH, 'b.md': PASSES }, '--strict')).code).toBe(0);
-  expect((await runTest({ 'a.md': PATH }, '--strict')).code).toBe(1);
+test('a step can say that it’s skipped on purpose', async () => {
+  const { code, stdout } = await runTest({
+    'a.md': lab(fence('sh', 'true'), SKIPPED, ON_PURPOSE),
+    'b.md': SKIPPED + ON_PURPOSE,
+  });
+  expect(stdout).toMatch(/a\.md:7: note: .*Skipped on purpose: It needs our cloud\./);
+  expect(stdout).toMatch(/\n1 passed, 0 failed, 1 skipped\n$/);
+  expect(code).toBe(0);
+});
+
+test('at least one file must be a lab', async () => {
+  const { code, stdout } = await runTest({ 'a.md': PATH });
+  expect([code, stdout]).toEqual([1, expect.stringContaining('Nothing was tested')]);
 });
 
 const MIXED = {
@@ -66,12 +87,19 @@ test('JUnit has a case for each file, whose text stays text', async () => {
   expect(stdout.match(/(?<=<)\/?\w+/g)!.join(' ')).toBe(
     'testsuites testsuite testcase /testcase testcase failure /failure /testcase testcase skipped /testcase /testsuite /testsuites',
   );
+  const [all, suite, ...cases] = [...stdout.matchAll(/<test\w+ [^>]*\btime="([\d.]+)"/g)].map(
+    ([, seconds]) => Number(seconds),
+  );
+  expect([suite, cases.length]).toEqual([all, 3]);
+  expect(cases[0]).toBeGreaterThan(0);
+  expect(cases.reduce((sum, seconds) => sum + seconds)).toBeCloseTo(all!);
   expect(stdout).not.toMatch(/&(?!#\d+;)|(?!\n)\p{Cc}/u);
 });
 
 test.each([
   [{ 'a.md': PASSES }, ['--output=xml'], 'Invalid --output "xml"'],
   [{ 'a.md': PASSES }, ['--stirct'], "Unknown option '--stirct'"],
+  [{ 'a.md': PASSES }, ['--strict'], 'Remove --strict: the test is always strict.'],
   [{ 'README.md': PASSES }, [], 'There are no Markdown files in this folder'],
 ])('bad arguments are a usage error (%#)', async (files, flags, message) => {
   expect(await runTest(files, ...flags)).toEqual({

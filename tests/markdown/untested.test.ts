@@ -34,6 +34,23 @@ test('`skip` blocks and inline code count, unless a check follows them', () => {
   expect(findUntestedLines(read(...parts, fence('sh check', 'true')))).toEqual([]);
 });
 
+test('a comment with a reason covers its own section, and no other', () => {
+  const settings = frontmatter('quorate: { commands: [{ match: rsync, manual: No rsync. }] }');
+  const commands = [
+    fence('sh', 'rsync a b'),
+    fence('sh skip', 'terraform apply'),
+    'Then run `systemctl restart kubelet`.',
+  ];
+  const section = (comment: string): string[] => ['## Step', ...commands, '', comment];
+  const lab = read(
+    settings,
+    ...section('<!-- skip: -->'),
+    ...section('<!-- skip: It needs our cloud. -->'),
+    ...section('`<!-- skip: This is only text. -->`'),
+  );
+  expect(findUntestedLines(lab)).toEqual([6, 8, 11, 26, 28, 31]);
+});
+
 test('the commands in another tab are alternatives', () => {
   const tab = (label: string, text: string): string =>
     `=== "${label}"\n\n${fence('sh', text).replaceAll(/^/gm, '    ')}\n`;

@@ -13,6 +13,7 @@
  *
  * Causes are for observers only. They must never affect the simulation or its trace.
  */
+import type { Process } from './process.ts';
 import { SECOND } from './time.ts';
 
 /** How long after a command ends its effects are still attributed to it. */
@@ -22,6 +23,8 @@ const CAUSE_TTL_US = 30 * SECOND;
 export class Cause {
   /** The sequence numbers of the inputs. */
   readonly inputs: readonly number[];
+  /** Called for each process that gets this cause, before it runs. */
+  onSpawn: ((process: Process) => void) | undefined;
   readonly #parts: readonly Cause[];
   #running = 0;
   #endsAtUs: number;

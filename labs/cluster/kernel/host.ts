@@ -97,6 +97,7 @@ export class Host {
     process.account = account;
     this.processes.set(pid, process);
     this.#trace('spawn', process);
+    process.cause?.onSpawn?.(process);
     process.go(runMain(process, options.program, env));
     return process;
   }

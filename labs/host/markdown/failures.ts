@@ -1,4 +1,4 @@
-import type { Command } from '../../markdown/index.ts';
+import { LabFileError, type Command } from '../../markdown/markdown-lab.ts';
 import type { LoggedFailure } from '../../shell/bash/failure-log.ts';
 import type { Outcome } from '../player/index.ts';
 
@@ -50,11 +50,13 @@ export function explainFailure(
   return `${subject} exited with code ${outcome}.${fix}`;
 }
 
-export function explainHiddenFailure(failure: LoggedFailure): string {
-  return (
-    `${quoteCommand(failure)} exited with code ${failure.status}, but a later command hid that. ` +
-    'If it’s allowed to fail, add `|| true`.'
-  );
+export function explainHiddenFailure(
+  line: number,
+  failure: LoggedFailure,
+  output: string,
+): LabFileError {
+  const message = `${quoteCommand(failure)} exited with code ${failure.status}, but a later command hid that. If it’s allowed to fail, add \`|| true\`.`;
+  return new LabFileError(line, message, output);
 }
 
 function adviseOn({ text }: Command, code: number): string {

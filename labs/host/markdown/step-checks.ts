@@ -1,11 +1,18 @@
+import { Cause } from '../../cluster/kernel/index.ts';
 import type { ShellExpectation } from '../../lessons/kit/definition/expectation.ts';
 import type { CheckBlock, MarkdownStep } from '../../markdown/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { HiddenResult } from '../player/hidden.ts';
 import { CheckSchedule, runShellCheck, type Checking } from '../steps/shell-check.ts';
 import { findFailedLookup, findUnknownProgram, NOT_FOUND } from './failures.ts';
+import { ReachLog } from './reach-log.ts';
 
-export interface CheckFailure extends HiddenResult {
+interface CheckResult extends HiddenResult {
+  /** The client that got no answer, if that's the only reason why the check failed. */
+  readonly unanswered?: string;
+}
+
+export interface CheckFailure extends CheckResult {
   readonly check: CheckBlock;
   readonly host: string;
   /** When this run of the step's checks began. */
@@ -73,13 +80,26 @@ export class StepChecks {
     const startedUs = this.#cluster.kernel.nowUs;
     for (const check of checks) {
       for (const host of check.hosts) {
-        const result = uncoverFailure(
-          yield* runShellCheck(this.#cluster, toExpectation(check, host)),
-        );
+        const result = yield* this.#run(check, host);
         if (result.outcome !== 0) return { check, host, startedUs, ...result };
       }
     }
     return undefined;
+  }
+
+  *#run(check: CheckBlock, host: string): Checking<CheckResult> {
+    const { network, nowUs } = this.#cluster.kernel;
+    const cause = new Cause([], nowUs);
+    const log = new ReachLog(cause);
+    network.taps.push(log);
+    const result = uncoverFailure(
+      yield* runShellCheck(this.#cluster, toExpectation(check, host), cause),
+    );
+    network.taps.splice(network.taps.indexOf(log), 1);
+    if (result.outcome !== 0 || check.allowsUnreachable) return result;
+
+    const unanswered = log.findUnanswered();
+    return unanswered === undefined ? result : { ...result, outcome: 1, unanswered };
   }
 }
 

@@ -1,19 +1,17 @@
 /* Takes a Markdown lab from its setup to its last command, the way a reader would. */
-import type { HostTask } from '../../cluster/kernel/index.ts';
 import {
   LabFileError,
   type Command,
   type CommandBlock,
   type MarkdownLab,
-  type Warning,
 } from '../../markdown/markdown-lab.ts';
-import { runWithImports, type ModuleTable } from '../modules/index.ts';
+import { downloaded, runWithImports, type ModuleTable } from '../modules/index.ts';
 import type { TestSummary } from '../protocol/lab-file.ts';
 import type { Lab, Session } from '../session.ts';
 import { quoteCommand } from './failures.ts';
 import { formatCount, TestReport, type TestReporter } from './test-report.ts';
 import { TestRun } from './test-run.ts';
-import { downloaded } from '../modules/index.ts';
+import { checkUntested } from './untested.ts';
 
 export type { TestReporter };
 
@@ -39,7 +37,9 @@ export async function testLab(
   const { closingBlocks, setup, steps } = file;
   const report = new TestReport(reporter, file);
   for (const warning of file.warnings) report.warn(warning);
-  for (const note of listNotes(file)) report.note(note);
+  const { errors, notes } = checkUntested(file);
+  for (const note of notes) report.note(note);
+  for (const error of errors) report.failUntested(error);
   const total = countCommands([...steps.flatMap((step) => step.blocks), ...closingBlocks]);
   if (steps.length === 0 && total === 0 && setup.length === 0) {
     const why =
@@ -54,17 +54,13 @@ export async function testLab(
   if (setup.length > 0 && report.lastFailedLine === undefined) {
     reporter.pass(`Setup (${formatCount(setup.length, 'command')})`);
   }
-  const passes = async (part: HostTask<boolean>): Promise<boolean> => {
-    const { hiddenFailures } = report;
-    return (await runWithImports(modules, part)) && report.hiddenFailures === hiddenFailures;
-  };
   for (const step of steps) {
-    if (!(await passes(run.testStep(step)))) continue;
+    if (!(await runWithImports(modules, run.testStep(step)))) continue;
     const commands = formatCount(countCommands(step.blocks), 'command');
     reporter.pass(`${step.title} (${commands}, then its check)`);
   }
   const unchecked = countCommands(closingBlocks);
-  if (unchecked > 0 && (await passes(run.runBlocks(closingBlocks)))) {
+  if (unchecked > 0 && (await runWithImports(modules, run.runBlocks(closingBlocks)))) {
     reporter.pass(`${formatCount(unchecked, 'command')} without a check`);
   }
   return report.summarize(total);
@@ -102,20 +98,6 @@ async function startRun(
   const message = 'The test stopped here. Fix the setup to test the rest.';
   report.note({ line: report.lastFailedLine!, message });
   return undefined;
-}
-
-function listNotes({ inlineCommands, manualSteps, skippedLines }: MarkdownLab): Warning[] {
-  return [
-    ...manualSteps.map((step) => ({
-      line: step.line,
-      message: `${quoteCommand(step)} is a manual step. ${step.reason}`,
-    })),
-    ...inlineCommands.map((command) => ({
-      line: command.line,
-      message: `${quoteCommand(command)} is inline code, so it isn’t tested.`,
-    })),
-    ...skippedLines.map((line) => ({ line, message: 'This `skip` block isn’t tested.' })),
-  ].toSorted((one, other) => one.line - other.line);
 }
 
 function countCommands(blocks: readonly CommandBlock[]): number {

@@ -2,7 +2,6 @@
 import { LabFileError, type MarkdownLab, type Warning } from '../../markdown/markdown-lab.ts';
 import type { TestSummary } from '../protocol/lab-file.ts';
 import type { Cause } from './diagnose.ts';
-import { findUntestedLines } from './untested.ts';
 
 const LISTED_LINES_MAX = 8;
 
@@ -20,7 +19,7 @@ export class TestReport {
   lastFailedLine: number | undefined;
   readonly #reporter: TestReporter;
   readonly #manualLines: readonly number[];
-  readonly #untestedLines: readonly number[];
+  readonly #untestedLines: number[] = [];
   readonly #hiddenLines: number[] = [];
   readonly #counts = { passed: 0, failed: 0, errors: 0, warnings: 0, notes: 0 };
   readonly isAdapted: boolean;
@@ -29,7 +28,6 @@ export class TestReport {
   constructor(reporter: TestReporter, file: MarkdownLab) {
     this.isAdapted = file.isAdapted;
     this.#manualLines = file.manualSteps.map(({ line }) => line);
-    this.#untestedLines = findUntestedLines(file);
     this.#reporter = reporter;
   }
 
@@ -37,26 +35,26 @@ export class TestReport {
     this.#counts[result]++;
   }
 
-  /** For a line that exited with 0. It isn't an error, since the format goes by exit codes. */
-  countHiddenFailure(line: number): void {
+  /** For a line that exited with 0, although part of it failed. */
+  failPartway(failure: LabFileError): void {
     this.#counts.failed++;
-    this.#hiddenLines.push(line);
+    this.#hiddenLines.push(failure.line);
+    this.fail(failure);
   }
 
-  get hiddenFailures(): number {
-    return this.#hiddenLines.length;
+  /** For a command that won't run. Later failures aren't put down to it. */
+  failUntested(failure: LabFileError): void {
+    this.#untestedLines.push(failure.line);
+    this.#addError(failure);
   }
 
   /** @param origin the line of an earlier failure or manual step that may have caused this one */
   fail({ line, message, output }: LabFileError, origin?: number, cause?: Cause): void {
     const what = origin && this.#manualLines.includes(origin) ? 'manual step' : 'failure';
     const follows = origin ? ` This may follow from the ${what} on line ${origin}.` : '';
-    const failure = new LabFileError(line, message + follows, output);
-    if (this.#reporter.fail === undefined) throw failure;
-    this.#counts.errors++;
     this.lastFailedLine = line;
     this.#canAdapt ||= cause !== undefined && cause !== 'usage';
-    this.#reporter.fail(failure);
+    this.#addError(new LabFileError(line, message + follows, output));
   }
 
   warn(warning: Warning, cause?: Cause): void {
@@ -94,8 +92,15 @@ export class TestReport {
     };
   }
 
+  #addError(failure: LabFileError): void {
+    if (this.#reporter.fail === undefined) throw failure;
+    this.#counts.errors++;
+    this.#reporter.fail(failure);
+  }
+
   #formatCaveat(): string | undefined {
-    const [untested, hidden] = [this.#untestedLines, [...new Set(this.#hiddenLines)]];
+    const untested = [...new Set(this.#untestedLines)];
+    const hidden = [...new Set(this.#hiddenLines)];
     const sentences = [
       untested.length > 0 &&
         `The procedure wasn’t tested: ${formatCommandsOn(untested)} didn’t run.`,

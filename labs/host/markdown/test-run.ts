@@ -6,7 +6,7 @@ import {
   type CommandBlock,
   type MarkdownStep,
 } from '../../markdown/markdown-lab.ts';
-import { startFailureLog, type LoggedFailure } from '../../shell/bash/failure-log.ts';
+import { startFailureLog } from '../../shell/bash/failure-log.ts';
 import type { Outcome } from '../player/index.ts';
 import type { Session } from '../session.ts';
 import {
@@ -132,11 +132,11 @@ export class TestRun {
     }
     if (!isUnfinished && (outcome === 0 || (mayFail && typeof outcome === 'number'))) {
       const hidden = mayFail ? undefined : failures[0];
-      if (hidden) this.#report.countHiddenFailure(line);
+      if (hidden) this.#report.failPartway(explainHiddenFailure(line, hidden, output));
       else this.#report.countCommand('passed');
       if (outcome === 0) this.#history.push({ line, host, text });
-      this.#maybeWarn(line, evidence, hidden);
-      return true;
+      this.#maybeWarn(line, evidence);
+      return hidden === undefined;
     }
     this.#lostUs += session.nowUs - startUs;
     const diagnosis = diagnose({
@@ -157,12 +157,9 @@ export class TestRun {
   }
 
   /** A command can exit with 0 without having done what its author meant. */
-  #maybeWarn(line: number, evidence: Evidence, hidden: LoggedFailure | undefined): void {
+  #maybeWarn(line: number, evidence: Evidence): void {
     const program = findUnknownProgram(evidence.output);
     if (program) this.#report.warn({ line, message: `There is no \`${program}\` on this host.` });
-    if (hidden && !(program && hidden.status === NOT_FOUND)) {
-      this.#report.warn({ line, message: explainHiddenFailure(hidden) });
-    }
     const unset = checkVariables(evidence);
     if (unset) this.#report.warn({ line, message: unset.advice }, unset.cause);
   }
@@ -178,12 +175,16 @@ export class TestRun {
 }
 
 function explainCheck(
-  { check, host, outcome, output }: CheckFailure,
+  { check, host, outcome, output, unanswered }: CheckFailure,
   step: MarkdownStep,
   minutes: number,
 ): LabFileError {
   const unfinished = check.commands.find(({ isUnfinished }) => isUnfinished);
   if (unfinished) return new LabFileError(unfinished.line, explainFailure(unfinished, host, 2));
+  if (unanswered !== undefined) {
+    const message = `This check proves nothing, because ${quoteCommand({ text: unanswered })} got no answer. If it’s meant to show that something is down, start it with \`\`\`sh check unreachable.`;
+    return new LabFileError(check.line, message, output);
+  }
   const reasons: Partial<Record<Outcome, string>> = {
     off: `${host} is powered off`,
     timeout: 'it ran for longer than its limit of 10 simulated seconds',

@@ -2,8 +2,14 @@
 import { findCalls, operandsOf, type Call } from '../../adapt/calls.ts';
 import { parseKubectl } from '../../adapt/kubectl.ts';
 import { PROMPT } from '../../markdown/commands.ts';
-import type { Command, MarkdownLab } from '../../markdown/markdown-lab.ts';
+import {
+  LabFileError,
+  type Command,
+  type MarkdownLab,
+  type Warning,
+} from '../../markdown/markdown-lab.ts';
 import { isPromQl } from '../../markdown/promql.ts';
+import { quoteCommand } from './failures.ts';
 
 /** Whatever isn't known to be read-only counts as essential. */
 const READ_ONLY_PROGRAMS = new Set(
@@ -18,10 +24,14 @@ const READ_ONLY_SUBCOMMANDS = [
   /^etcd[cu]tl (?:get|watch|endpoint|(?:member|alarm) list|snapshot status)\b/,
   /^(?:systemctl|helm) (?:status|list|is-active)\b/,
 ];
+const SKIP_ADVICE = 'To skip it on purpose, add the line `<!-- skip: REASON -->` to its section.';
 /** The reason that the adapter gives for an alternative to the commands that do run. */
 const OTHER_TAB = /^The lab follows the “.*” tab instead\.$/;
 
-/** The lines of the manual steps, `skip` blocks and inline commands that may change something. */
+/**
+ * The lines of the manual steps, `skip` blocks and inline commands that may change something,
+ * unless their section says that they're skipped on purpose.
+ */
 export function findUntestedLines(file: MarkdownLab): number[] {
   const { closingBlocks, inlineCommands, manualSteps, skippedLines, steps, visibleText } = file;
   const lines = visibleText.split('\n');
@@ -33,8 +43,41 @@ export function findUntestedLines(file: MarkdownLab): number[] {
   );
   const essential = [...manualSteps.filter(({ reason }) => !OTHER_TAB.test(reason)), ...shown]
     .filter(({ text }) => !isPromQl(text) && !findCalls(text).every(isReadOnly))
-    .map(({ line }) => line);
+    .map(({ line }) => line)
+    .filter((line) => findSkipReason(file, line) === undefined);
   return [...new Set(essential)].toSorted((one, other) => one - other);
+}
+
+export function findSkipReason({ skipComments }: MarkdownLab, line: number): string | undefined {
+  return skipComments.find((comment) => comment.line <= line && line <= comment.endLine)?.reason;
+}
+
+/** What the test doesn't run: errors for what the procedure depends on, and notes for the rest. */
+export function checkUntested(file: MarkdownLab): { errors: LabFileError[]; notes: Warning[] } {
+  const untested = findUntestedLines(file);
+  const errors: LabFileError[] = [];
+  const notes: Warning[] = [];
+  for (const { line, message } of listNotRun(file)) {
+    const reason = findSkipReason(file, line);
+    if (untested.includes(line)) errors.push(new LabFileError(line, `${message} ${SKIP_ADVICE}`));
+    else
+      notes.push({ line, message: reason ? `${message} Skipped on purpose: ${reason}` : message });
+  }
+  return { errors, notes };
+}
+
+function listNotRun({ inlineCommands, manualSteps, skippedLines }: MarkdownLab): Warning[] {
+  return [
+    ...manualSteps.map((step) => ({
+      line: step.line,
+      message: `${quoteCommand(step)} is a manual step. ${step.reason}`,
+    })),
+    ...inlineCommands.map((command) => ({
+      line: command.line,
+      message: `${quoteCommand(command)} is inline code, so it isn’t tested.`,
+    })),
+    ...skippedLines.map((line) => ({ line, message: 'This `skip` block isn’t tested.' })),
+  ].toSorted((one, other) => one.line - other.line);
 }
 
 /** @param line the block's opening fence */

@@ -40,6 +40,9 @@ export function runAdaptCommand(args: readonly string[], call: string, testCall:
     if (manual > 0) {
       const commands = manual === 1 ? '1 command is' : `${manual} commands are`;
       stderr.write(`${commands} manual, and won’t be tested.\n`);
+      stderr.write(
+        'The test fails on those that change something, until you mark them as skipped.\n',
+      );
     }
     stderr.write(
       text === original

@@ -11,12 +11,11 @@ import { formatJson, formatJunit, formatTotals } from './test-results.ts';
 const usageOf = (call: string): string => `Usage: ${call} [OPTIONS] FILE.md|FOLDER...
 
 Runs each file on a new simulated cluster: its setup, then its commands in order. It fails if a
-command fails, if a check passes before its step, or if it still fails after the step's commands
-and solution. Mark a block \`fails\` if it's meant to fail, or \`skip\` to leave it out. A page of
-text, which has nothing to run, is skipped.
+command fails, even unseen, if part of the procedure doesn't run, if a check passes before its
+step, or if it still fails after the step's commands and solution. Mark a block \`fails\` if it's
+meant to fail. To leave one out, mark it \`skip\` and add <!-- skip: REASON --> to its section.
+A page of text, which has nothing to run, is skipped, but at least one file must be a lab.
 
-  --strict           Also fails a file that wasn't shown to work, because part of its procedure
-                     didn't run or a failure was hidden. Fails if there is no lab to test.
   --output FORMAT    text (the default), junit or json. With the last two, the text goes to
                      standard error.
 `;
@@ -24,7 +23,6 @@ text, which has nothing to run, is skipped.
 const options = {
   help: { type: 'boolean', short: 'h' },
   output: { type: 'string', default: 'text' },
-  strict: { type: 'boolean', default: false },
 } as const;
 
 const formats = new Map([
@@ -44,7 +42,7 @@ export async function runTestCommand(
   };
   const given = readArguments(args);
   if (typeof given === 'string') return refuse(given);
-  const { help, output, strict: isStrict } = given.values;
+  const { help, output } = given.values;
   if (help) {
     process.stdout.write(usageOf(call));
     return 0;
@@ -61,16 +59,17 @@ export async function runTestCommand(
   const print = (text: string): void => void (format ? process.stderr : process.stdout).write(text);
   const results: FileResult[] = [];
   for (const path of new Set(named.flat())) {
-    results.push(await testFile(path, { adaptCall, isStrict, print }));
+    results.push(await testFile(path, { adaptCall, print }));
   }
-  const isUntested = isStrict && results.every(({ status }) => status === 'skipped');
-  if (isUntested) print('\n--strict needs at least one lab, but each file is a page of text.');
+  const isUntested = results.every(({ status }) => status === 'skipped');
+  if (isUntested) print('\nNothing was tested, because each file is a page of text.');
   print(formatTotals(results));
   if (format) process.stdout.write(format(results));
   return isUntested || results.some(({ status }) => status === 'failed') ? 1 : 0;
 }
 
 function readArguments(args: string[]) {
+  if (args.includes('--strict')) return 'Remove --strict: the test is always strict.';
   try {
     return parseArgs({ allowPositionals: true, args, options });
   } catch (error) {

@@ -1,10 +1,11 @@
 /* Tests one Markdown file for `quorate test`, and prints its findings as they come. */
 import { parse } from 'node:path';
+import { performance } from 'node:perf_hooks';
 import { LabFileError, readLabFile, type MarkdownLab } from '../../markdown/index.ts';
 import { isLabFile } from '../../markdown/is-lab-file.ts';
 import { normalizeText } from '../../markdown/text.ts';
 import { testLab, type TestReporter } from '../markdown/test-lab.ts';
-import { findUntestedLines } from '../markdown/untested.ts';
+import { checkUntested } from '../markdown/untested.ts';
 import { openSession } from '../open-session.ts';
 import type { TestSummary } from '../protocol/lab-file.ts';
 import { fromCaller } from './caller-path.ts';
@@ -17,7 +18,9 @@ export interface FileResult {
   readonly path: string;
   readonly title?: string;
   readonly status: 'passed' | 'failed' | 'skipped';
-  /** Why the file wasn't shown to work, even if it has no errors. */
+  /** How long the test took, in real time. */
+  readonly seconds: number;
+  /** Sums up the commands that didn't run, or that failed partway. */
   readonly caveat?: string | undefined;
   readonly commands?: TestSummary['commands'];
   /** The latest earlier generation on which a file that failed passes. */
@@ -27,12 +30,19 @@ export interface FileResult {
 
 export interface TestOptions {
   readonly adaptCall: string;
-  readonly isStrict: boolean;
   readonly print: (text: string) => void;
 }
 
 export async function testFile(path: string, options: TestOptions): Promise<FileResult> {
-  const { adaptCall, isStrict, print } = options;
+  const startMs = performance.now();
+  const result = await judgeFile(path, options);
+  return { ...result, seconds: Math.round(performance.now() - startMs) / 1_000 };
+}
+
+async function judgeFile(
+  path: string,
+  { adaptCall, print }: TestOptions,
+): Promise<Omit<FileResult, 'seconds'>> {
   const findings: Finding[] = [];
   const add = (finding: Finding): void => {
     findings.push(finding);
@@ -53,7 +63,7 @@ export async function testFile(path: string, options: TestOptions): Promise<File
     if (!isLabFile(file)) {
       // A warning may say why the commands that the author meant to run weren't found.
       for (const warning of file.warnings) reporter.warn(warning);
-      return { path, title, ...judgeText(file, options), findings };
+      return { path, title, ...judgeText(file, reporter, print), findings };
     }
     const { canAdapt, caveat, commands, counts, hasPassed } = await testLab(
       file,
@@ -65,7 +75,7 @@ export async function testFile(path: string, options: TestOptions): Promise<File
     if (canAdapt) print(`  For settings that may fix this, run: ${adaptCall} ${path}\n`);
     const pin = hasPassed || file.isPinned ? undefined : await findPassingGeneration(bytes, file);
     if (pin !== undefined) print(`  ${formatPinAdvice(file.generation, pin)}\n`);
-    const status = hasPassed && !(isStrict && caveat) ? 'passed' : 'failed';
+    const status = hasPassed ? 'passed' : 'failed';
     return { path, title, status, caveat, commands, passesOnGeneration: pin, findings };
   } catch (error) {
     const others = error instanceof LabFileError ? error.others : [];
@@ -77,16 +87,18 @@ export async function testFile(path: string, options: TestOptions): Promise<File
 /** A runbook whose blocks are all marked `skip` has nothing to run, but is still a procedure. */
 function judgeText(
   file: MarkdownLab,
-  { isStrict, print }: TestOptions,
+  reporter: TestReporter,
+  print: TestOptions['print'],
 ): Pick<FileResult, 'status' | 'caveat'> {
-  const hasProcedure = findUntestedLines(file).some((line) => file.skippedLines.includes(line));
-  if (!hasProcedure) {
+  const errors = checkUntested(file).errors.filter(({ line }) => file.skippedLines.includes(line));
+  if (errors.length === 0) {
     print('  Skipped: it’s a page of text, with nothing to run.\n');
     return { status: 'skipped' };
   }
+  for (const error of errors) reporter.fail?.(error);
   const caveat = 'The procedure wasn’t tested: all of its commands are in `skip` blocks.';
   print(`  ${caveat}\n`);
-  return { status: isStrict ? 'failed' : 'skipped', caveat };
+  return { status: 'failed', caveat };
 }
 
 async function findPassingGeneration(

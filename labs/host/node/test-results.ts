@@ -15,15 +15,7 @@ function count(results: readonly FileResult[]): Record<FileResult['status'], num
 
 export function formatTotals(results: readonly FileResult[]): string {
   const { failed, passed, skipped } = count(results);
-  const unproven = results
-    .filter(
-      ({ caveat, findings }) => caveat && findings.every(({ severity }) => severity !== 'error'),
-    )
-    .map(({ path }) => path);
-  // On a line of its own, because scripts match the last one.
-  const caveat =
-    unproven.length > 0 ? `\nNo errors, but not shown to work: ${unproven.join(', ')}` : '';
-  return `${caveat}\n${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}\n`;
+  return `\n${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}\n`;
 }
 
 export function formatJson(files: readonly FileResult[]): string {
@@ -33,7 +25,8 @@ export function formatJson(files: readonly FileResult[]): string {
 /** Each file is one test case, so that CI can follow it through edits to its steps. */
 export function formatJunit(results: readonly FileResult[]): string {
   const { failed, skipped } = count(results);
-  const totals = `name="quorate test" tests="${results.length}" failures="${failed}" errors="0"`;
+  const time = formatTime(results.reduce((sum, { seconds }) => sum + seconds, 0));
+  const totals = `name="quorate test" ${time} tests="${results.length}" failures="${failed}" errors="0"`;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites ${totals}>`,
@@ -44,13 +37,20 @@ export function formatJunit(results: readonly FileResult[]): string {
   ].join('\n');
 }
 
-function formatCase({ caveat, findings, path, status, title = path }: FileResult): string[] {
+function formatTime(seconds: number): string {
+  return `time="${seconds.toFixed(3)}"`;
+}
+
+function formatCase(result: FileResult): string[] {
+  const { caveat, findings, path, seconds, status, title = path } = result;
   const lines = findings.map((finding) => formatFinding(path, finding));
   const details = escapeXml([...lines, ...(caveat ? [caveat] : [])].join('\n'));
   const error = findings.find(({ severity }) => severity === 'error');
-  const reason = escapeXml(error?.message ?? caveat ?? 'It’s a page of text.');
+  const reason = escapeXml(error?.message ?? 'It’s a page of text.');
   const file = escapeXml(path);
-  const parts = [`<testcase classname="${file}" name="${escapeXml(title)}" file="${file}">`];
+  const parts = [
+    `<testcase classname="${file}" name="${escapeXml(title)}" file="${file}" ${formatTime(seconds)}>`,
+  ];
   if (status === 'skipped') parts.push(`  <skipped message="${reason}"/>`);
   if (status === 'failed') parts.push(`  <failure message="${reason}">${details}</failure>`);
   else if (details !== '') parts.push(`  <system-out>${details}</system-out>`);

@@ -68,9 +68,9 @@ export type TestReply =
   | { readonly type: 'test-crashed'; readonly message: string };
 
 export interface TestSummary {
-  /** Whether there were no errors, which decides the exit code. See also `caveat`. */
+  /** Whether there were no errors, which decides the exit code. */
   readonly hasPassed: boolean;
-  /** Why a pass doesn't show that the procedure works, as sentences. */
+  /** Sums up the errors about commands that didn't run or that failed partway, as sentences. */
   readonly caveat: string | undefined;
   /** `failed` includes the commands whose failure a later one in their line hid. */
   readonly commands: Readonly<

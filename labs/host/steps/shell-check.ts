@@ -50,13 +50,14 @@ export class CheckSchedule {
   }
 }
 
+/** @param hidden the cause of everything that it does, for a caller that observes it */
 export function* runShellCheck(
   cluster: Cluster,
   { run }: ShellExpectation,
+  hidden = new Cause([], cluster.kernel.nowUs),
 ): Checking<HiddenResult> {
   const { kernel } = cluster;
   const host = cluster.machine(machineOf(run) ?? cluster.workstation.name);
-  const hidden = new Cause([], kernel.nowUs);
   const { output, process } = withCause(hidden, () => cluster.startHidden(host, commandOf(run)!));
   if (!process) return { outcome: 'off', output: '' };
 

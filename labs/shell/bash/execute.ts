@@ -1,7 +1,13 @@
 import type { CompoundList, Redirected, Script, Statement } from 'unbash';
 import { loadModule, type Task } from '../../cluster/kernel/index.ts';
 import { runCommand } from './command.ts';
-import { failureLogOf, isGuard, isStatusRead, markFailures } from './failure-log.ts';
+import {
+  failureLogOf,
+  isGuard,
+  isStatusRead,
+  markFailures,
+  mayHaveFailures,
+} from './failure-log.ts';
 import { closeSubstitutions } from './process-substitution.ts';
 import { withRedirects } from './redirect.ts';
 import { spawnSubshell, waitForeground } from './spawn.ts';
@@ -60,7 +66,7 @@ export function* runNode(shell: Shell, node: CommandNode): Task<number> {
     closeSubstitutions(shell, inherited);
   }
   if (node.type === 'Command' || node.type === 'TestCommand') log?.add(shell, node, shell.status);
-  if (log?.failures.length && isStatusRead(shell, node)) dropFailures();
+  if (mayHaveFailures(shell) && isStatusRead(shell, node)) dropFailures();
   const mayFail = node.type === 'AndOr' || node.type === 'BraceGroup' || node.type === 'Pipeline';
   const isNegated =
     node.type === 'Pipeline' && node.prefixes.some(({ type }) => type === 'Negation');
@@ -129,8 +135,7 @@ function* runAndOr(shell: Shell, node: Extract<CommandNode, { type: 'AndOr' }>):
     } finally {
       shell.conditionDepth--;
     }
-    const hasFailures = failureLogOf(shell)?.failures.length;
-    if (hasFailures && isGuard(shell, command, node.commands.at(-1)!)) dropFailures();
+    if (mayHaveFailures(shell) && isGuard(shell, command, node.commands.at(-1)!)) dropFailures();
   }
   return status;
 }

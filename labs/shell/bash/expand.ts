@@ -11,6 +11,7 @@ import {
   type Task,
 } from '../../cluster/kernel/index.ts';
 import { expandBraces } from './brace.ts';
+import { markResults } from './check-observer.ts';
 import { Fields, type Field } from './fields.ts';
 import { expandPathname } from './glob.ts';
 import { addParameter } from './parameter.ts';
@@ -208,6 +209,7 @@ export function* substitute(shell: Shell, script: Script | undefined): Task<stri
   reader.retain();
   writer.retain();
   try {
+    const results = markResults(shell.process);
     const streams = shell.process.streams.with(1, writer);
     const child = yield* spawnSubshell(shell, streams, shell.process.group, function* (inner) {
       inner.source = script.source ?? inner.source;
@@ -221,7 +223,9 @@ export function* substitute(shell: Shell, script: Script | undefined): Task<stri
     shell.substitutionStatus = shell.status;
     let end = text.length;
     while (text[end - 1] === '\n') end--;
-    return text.slice(0, end);
+    const output = text.slice(0, end);
+    results?.substituted((script.source ?? shell.source).slice(script.pos, script.end), output);
+    return output;
   } finally {
     reader.release();
     shell.nesting--;

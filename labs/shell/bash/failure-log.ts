@@ -4,6 +4,7 @@
  * The log never affects the simulation.
  */
 import type { Kernel } from '../../cluster/kernel/index.ts';
+import { isObserved, markResults } from './check-observer.ts';
 import type { Shell } from './shell.ts';
 import type { CommandNode } from './syntax.ts';
 
@@ -43,11 +44,20 @@ export function failureLogOf({ isBackground, process, terminal }: Caller): Failu
   return terminal || isCurrent ? log : undefined;
 }
 
-/** Returns a function that drops the failures that have been noted since this call. */
+/** Returns a function to call if the script expects the failures since this call. It drops them. */
 export function markFailures(caller: Caller): () => void {
   const failures = failureLogOf(caller)?.failures;
   const count = failures?.length ?? 0;
-  return () => void failures?.splice(count);
+  const results = markResults(caller.process);
+  return () => {
+    failures?.splice(count);
+    results?.tested();
+  };
+}
+
+/** Whether anything could depend on a call of the function from `markFailures`. */
+export function mayHaveFailures(caller: Caller): boolean {
+  return Boolean(failureLogOf(caller)?.failures.length) || isObserved(caller.process);
 }
 
 export class FailureLog {
@@ -89,6 +99,6 @@ export function isStatusRead({ source }: Shell, node: CommandNode): boolean {
   return NEXT_READS_STATUS.test(source.slice(node.end));
 }
 
-function textOf({ source }: Shell, { end, pos }: CommandNode): string {
+export function textOf({ source }: Shell, { end, pos }: CommandNode): string {
   return source.slice(pos, end);
 }

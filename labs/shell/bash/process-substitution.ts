@@ -1,5 +1,6 @@
 import type { Script } from 'unbash';
 import { makePipe, NullStream, type Task } from '../../cluster/kernel/index.ts';
+import { markResults } from './check-observer.ts';
 import { runStatements } from './execute.ts';
 import { ClosedStream } from './redirect.ts';
 import type { Shell } from './shell.ts';
@@ -14,10 +15,13 @@ export function* openSubstitution(shell: Shell, script: Script | undefined): Tas
   const { reader, writer } = makePipe();
   // Don't read from the terminal: it belongs to the foreground command.
   const input = streams[0]!.terminal ? new NullStream() : streams[0]!;
-  yield* spawnSubshell(shell, [input, writer, streams[2]!], group, (inner) => {
+  yield* spawnSubshell(shell, [input, writer, streams[2]!], group, function* (inner) {
     inner.source = script?.source ?? inner.source;
     inner.resumeAliases();
-    return runStatements(inner, script?.commands ?? []);
+    const results = markResults(inner.process);
+    const status = yield* runStatements(inner, script?.commands ?? []);
+    results?.substituted('');
+    return status;
   });
   while (streams.length < 64) streams.push(new ClosedStream());
   const free = streams.findLastIndex((stream, at) => at < 64 && stream instanceof ClosedStream);
