@@ -1,4 +1,5 @@
 /* The file that readers export and import. Format: progress-file 1 (docs/site.md). */
+import { checksumOf } from '../checksum.ts';
 import type { IncidentResult } from '../incident-results.ts';
 import { decodeUpload } from '../../ui/decode-upload.ts';
 import { formatOfKey, isPracticeKey } from '../practice/stored-formats.ts';
@@ -27,19 +28,35 @@ const LAB_FILE =
   ' then “Open a file”.';
 const RETRY = 'Export it again.';
 
+/** Tells colleagues with one name apart, and puts one person's files in order. */
+export interface ExportOrigin {
+  /** Random, and the same for all of a browser's exports. */
+  readonly browser: string;
+  /** In milliseconds since 1970. */
+  readonly atMs: number;
+}
+
 export interface ProgressExport {
   readonly progress: Progress;
   readonly exported: string | undefined;
   /** The reader's name, if they exported the file from a path. */
   readonly name: string | undefined;
+  /** Only with a name, and not from releases up to 0.5.0. */
+  readonly origin: ExportOrigin | undefined;
 }
 
-export function formatProgressFile(progress: Progress, exported: string, name?: string): string {
+export function formatProgressFile(
+  progress: Progress,
+  exported: string,
+  name?: string,
+  origin?: ExportOrigin,
+): string {
   const file = {
     type: TYPE,
     format: FORMAT,
     exported,
     name,
+    origin,
     ...checksumsOf(progress),
     ...progress,
   };
@@ -72,10 +89,21 @@ export async function readExport(file: Blob): Promise<ProgressExport> {
   }
   const json = parseJson(decoded.text.trim());
   const progress = checkFile(json);
-  const { exported, name } = json as Record<string, unknown>;
+  const { exported, name, origin } = json as Record<string, unknown>;
   const isDate = typeof exported === 'string' && /^\d{4}-\d\d-\d\d$/.test(exported);
   const shown = typeof name === 'string' ? name.trim().slice(0, NAME_MAX_CHARACTERS) : '';
-  return { progress, exported: isDate ? exported : undefined, name: shown || undefined };
+  return {
+    progress,
+    exported: isDate ? exported : undefined,
+    name: shown || undefined,
+    origin: toOrigin(origin),
+  };
+}
+
+function toOrigin(value: unknown): ExportOrigin | undefined {
+  const { atMs, browser } = Object(value);
+  const isValid = typeof browser === 'string' && browser !== '' && Number.isSafeInteger(atMs);
+  return isValid ? { browser, atMs } : undefined;
 }
 
 function parseJson(text: string): unknown {
@@ -179,25 +207,13 @@ function damaged(why: string): ProgressError {
   return new ProgressError(`The file is damaged: ${why}. ${RETRY}`);
 }
 
-/** `practice` has its own, so that a site without review still accepts the rest of the file. */
+/**
+ * These detect damage that leaves the JSON valid, such as an autocorrected apostrophe in an answer.
+ * `practice` has its own, so that a site without review still accepts the rest of the file.
+ */
 function checksumsOf({ labs, pages, incidents, practice }: Progress) {
   return {
     checksum: checksumOf([labs, pages, incidents]),
     practiceChecksum: practice && checksumOf(practice),
   };
-}
-
-/**
- * Detects damage that leaves the JSON valid, such as an autocorrected apostrophe in an answer.
- * FNV-1a over the data with sorted keys, so reformatting is harmless. It's part of the format.
- */
-function checksumOf(data: unknown): string {
-  const text = JSON.stringify(data, (_, value: unknown) =>
-    isRecord(value) ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : value,
-  );
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at += 1) {
-    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  }
-  return (hash >>> 0).toString(16).padStart(8, '0');
 }

@@ -1,6 +1,7 @@
 /* Export and import, loaded when the reader first uses either. */
 import { requestPersistence } from '../../storage/persistence.ts';
 import { announceProgress } from '../passed-steps.ts';
+import { identifyBrowser } from './browser-id.ts';
 import { describeExport, describeImport } from './messages.ts';
 import type { ChapterOutline } from '../outline.ts';
 import { ProgressError } from '../progress-data.ts';
@@ -32,7 +33,8 @@ export async function exportFile(
 
     const now = new Date();
     const day = new Date(+now - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
-    const text = formatProgressFile(exported.progress, day, name);
+    const origin = name ? { browser: identifyBrowser(), atMs: now.getTime() } : undefined;
+    const text = formatProgressFile(exported.progress, day, name, origin);
     const words = name?.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
     const stem = ['quorate-progress', ...words, day].join('-');
     const file = new File([text], `${stem}.json`, { type: 'application/json' });

@@ -1,24 +1,31 @@
 /* Who has finished what on a path, from colleagues' progress files. */
 import { render } from 'preact';
-import { addColleagues, type Colleague, type Team } from './colleagues.ts';
+import { useState } from 'preact/hooks';
+import {
+  addFiles,
+  listColleagues,
+  type Colleague,
+  type Team,
+  type TeamFile,
+} from './colleagues.ts';
 import { readStatus, type PathItem } from './path-item.ts';
 
 /** A promise, so that two drops in a row both count. */
-let team: Promise<Team> = Promise.resolve({ colleagues: [], problems: [] });
+let team: Promise<Team> = Promise.resolve({ files: [], problems: [] });
 
 export async function addToReport(
   place: HTMLElement,
   items: readonly PathItem[],
   files: readonly File[],
 ): Promise<void> {
-  team = team.then(({ colleagues }) => addColleagues(colleagues, files));
+  team = team.then((known) => addFiles(known.files, files));
   render(<TeamReport items={items} {...await team} />, place);
 }
 
-function TeamReport({ colleagues, items, problems }: Team & { items: readonly PathItem[] }) {
-  const countDone = ({ source }: Colleague): number =>
-    items.filter((item) => readStatus(item, source).isDone).length;
-  const finished = colleagues.filter((colleague) => countDone(colleague) === items.length).length;
+function TeamReport({ files, items, problems }: Team & { items: readonly PathItem[] }) {
+  const [separated, setSeparated] = useState<readonly TeamFile[]>([]);
+  const colleagues = listColleagues(files, separated);
+  const finished = colleagues.filter((colleague) => countDone(items, colleague) === items.length);
   return (
     <>
       <div role="alert" class="q-path-problems">
@@ -29,7 +36,7 @@ function TeamReport({ colleagues, items, problems }: Team & { items: readonly Pa
       {colleagues.length > 0 && (
         <>
           <p role="status">
-            Finished this path: {finished} of {colleagues.length}. The files come from their
+            Finished this path: {finished.length} of {colleagues.length}. The files come from their
             browsers, and nothing verifies them.
           </p>
           <div class="q-path-report" role="region" aria-label="Your team’s progress" tabIndex={0}>
@@ -38,12 +45,15 @@ function TeamReport({ colleagues, items, problems }: Team & { items: readonly Pa
                 <tr>
                   <td />
                   {colleagues.map((colleague) => (
-                    <th key={colleague.identity} scope="col">
+                    <th key={colleague.id} scope="col">
                       <bdi translate={false}>{colleague.name}</bdi>
                       <small>
-                        {countDone(colleague)} of {items.length} done
+                        {countDone(items, colleague)} of {items.length} done
                       </small>
                       <small>{colleague.exported}</small>
+                      {colleague.hasNamesake && (
+                        <small translate={false}>{colleague.fileName}</small>
+                      )}
                     </th>
                   ))}
                 </tr>
@@ -55,9 +65,49 @@ function TeamReport({ colleagues, items, problems }: Team & { items: readonly Pa
               </tbody>
             </table>
           </div>
+          <Guesses
+            colleagues={colleagues}
+            items={items}
+            onSeparate={(file) => setSeparated([...separated, file])}
+          />
         </>
       )}
     </>
+  );
+}
+
+function countDone(items: readonly PathItem[], { source }: TeamFile): number {
+  return items.filter((item) => readStatus(item, source).isDone).length;
+}
+
+interface GuessesProps {
+  readonly colleagues: readonly Colleague[];
+  readonly items: readonly PathItem[];
+  readonly onSeparate: (file: TeamFile) => void;
+}
+
+/** Only the lead can tell whether such a file is from someone else, so each one stays in view. */
+function Guesses({ colleagues, items, onSeparate }: GuessesProps) {
+  const guesses = colleagues.flatMap(({ presumedEarlier }) => presumedEarlier);
+  if (guesses.length === 0) return null;
+  return (
+    <div class="q-path-guesses">
+      <p>
+        These files look like earlier exports by someone in the table, who has the same name and all
+        of their progress. They don’t say which browser they came from, so check that.
+      </p>
+      {guesses.map((file) => (
+        <p key={file.id}>
+          <span>
+            <bdi translate={false}>{file.name}</bdi>, {countDone(items, file)} of {items.length}{' '}
+            done, in <bdi translate={false}>{file.fileName}</bdi>
+          </span>
+          <button type="button" class="button" onClick={() => onSeparate(file)}>
+            This is someone else
+          </button>
+        </p>
+      ))}
+    </div>
   );
 }
 
@@ -65,10 +115,10 @@ function ItemRow({ colleagues, item }: { colleagues: readonly Colleague[]; item:
   return (
     <tr>
       <th scope="row">{item.title}</th>
-      {colleagues.map(({ identity, source }) => {
+      {colleagues.map(({ id, source }) => {
         const { isDone, remarks } = readStatus(item, source);
         return (
-          <td key={identity} class={isDone ? 'is-done' : undefined}>
+          <td key={id} class={isDone ? 'is-done' : undefined}>
             {remarks[0]?.text ?? 'To do'}
           </td>
         );
