@@ -56,8 +56,6 @@ export function resolveUrls({ document, path }, { folder, labs }, site, reader, 
   /** @type {string[]} */
   const mistakes = [];
   const items = reader.listPathEntries(document).map(({ link }) => link);
-  const lost = reader.findLostPath(document, pages);
-  if (lost) warn(`${join(folder, path)}:${lost.line}: warning: ${lost.message}`);
   const files = labs
     .filter((lab) => lab.path !== path)
     .map((lab) => posix.relative(posix.dirname(path), lab.path));

@@ -4,6 +4,7 @@ import { findElements, type Element, type LineRange } from './elements.ts';
 import type { Frontmatter } from './frontmatter.ts';
 import type { Warning } from './markdown-lab.ts';
 import { findCommandsInProse } from './missed-commands.ts';
+import { findMissedHeadings } from './missed-headings.ts';
 import { Mistakes } from './mistakes.ts';
 import { PIN_KEY } from './pinned-generation.ts';
 
@@ -42,6 +43,7 @@ export function readBody(
   const warnings = [
     ...(stray ? warnAboutStray(stray, frontmatter) : []),
     ...findCommandsInProse(emptied, elements, contained ?? []),
+    ...findMissedHeadings(emptied, elements, frontmatter.isIncident),
     ...elements
       .filter(({ kind }) => kind === 'other-markup')
       .map(({ endLine, line }) => {

@@ -37,6 +37,8 @@ interface Context {
   /** The URLs of reference-style links. */
   readonly definitions: Map<string, string>;
   readonly depth: number;
+  /** Where the parent starts. GFM gives no position to a bare URL that it finds in text. */
+  readonly line: number;
 }
 
 export function readPageText(lab: MarkdownLab): PageText {
@@ -45,7 +47,7 @@ export function readPageText(lab: MarkdownLab): PageText {
   const root = parseText(lab.visibleText);
   const lines = lab.visibleText.split('\n');
   const definitions = findDefinitions(root);
-  const context = { firstLine: 1, lines, blocks, manualSteps, definitions, depth: 0 };
+  const context = { firstLine: 1, lines, blocks, manualSteps, definitions, depth: 0, line: 1 };
   const steps = lab.isIncident ? [] : [...lab.steps];
   const [body, debrief]: [TextNode[], TextNode[]] = [[], []];
   if (values.length > 0) body.push({ kind: 'values', values });
@@ -75,6 +77,7 @@ function findDefinitions({ children }: Root): Map<string, string> {
 function convert(node: Nodes, previous: Nodes | undefined, context: Context): TextNode[] {
   if (context.depth > DEPTH_MAX) return [sourceOf(node, context).join('\n')];
   const inner = (): TextNode[] => convertChildren(node, context);
+  const line = lineOf(node, context);
   switch (node.type) {
     case 'text':
       return [node.value];
@@ -85,20 +88,15 @@ function convert(node: Nodes, previous: Nodes | undefined, context: Context): Te
     case 'code':
       return convertCode(node, previous, context);
     case 'heading':
-      return [
-        {
-          ...convertHeading(node, inner()),
-          line: context.firstLine + node.position!.start.line - 1,
-        },
-      ];
+      return [{ ...convertHeading(node, inner()), line }];
     case 'link':
-      return [{ kind: 'link', url: node.url, children: inner() }];
+      return [{ kind: 'link', url: node.url, line, children: inner() }];
     case 'linkReference':
-      return [{ kind: 'link', url: urlOf(node, context), children: inner() }];
+      return [{ kind: 'link', url: urlOf(node, context), line, children: inner() }];
     case 'image':
-      return [{ kind: 'image', url: node.url, alt: node.alt ?? '' }];
+      return [{ kind: 'image', url: node.url, line, alt: node.alt ?? '' }];
     case 'imageReference':
-      return [{ kind: 'image', url: urlOf(node, context), alt: node.alt ?? '' }];
+      return [{ kind: 'image', url: urlOf(node, context), line, alt: node.alt ?? '' }];
     case 'footnoteReference':
       return [`[${node.identifier}]`];
     case 'list': {
@@ -120,7 +118,7 @@ function convert(node: Nodes, previous: Nodes | undefined, context: Context): Te
 
 function convertChildren(node: Nodes, context: Context): TextNode[] {
   const children: Nodes[] = 'children' in node ? node.children : [];
-  const below = { ...context, depth: context.depth + 1 };
+  const below = { ...context, depth: context.depth + 1, line: lineOf(node, context) };
   return children.flatMap((child, at) => convert(child, children[at - 1], below));
 }
 
@@ -133,6 +131,10 @@ function element(tag: Tag, children: readonly TextNode[]): Element {
 
 function urlOf({ identifier }: { identifier: string }, { definitions }: Context): string {
   return definitions.get(identifier) ?? '';
+}
+
+function lineOf({ position }: Nodes, { firstLine, line }: Context): number {
+  return position ? firstLine + position.start.line - 1 : line;
 }
 
 function sourceOf({ position }: Nodes, { lines }: Context): string[] {
@@ -185,7 +187,7 @@ function convertCode(
   previous: Nodes | undefined,
   context: Context,
 ): TextNode[] {
-  const line = context.firstLine - 1 + node.position!.start.line;
+  const line = lineOf(node, context);
   const lines = node.value.split('\n');
   const isIndented = sourceOf(node, context).length === lines.length;
   const block = splitBlock(lines, isIndented ? line : line + 1, context);

@@ -43,8 +43,13 @@ export type TextNode =
       readonly start?: number;
     }
   /** URLs are as the file has them. The page decides which ones to follow or load. */
-  | { readonly kind: 'link'; readonly url: string; readonly children: readonly TextNode[] }
-  | { readonly kind: 'image'; readonly url: string; readonly alt: string }
+  | {
+      readonly kind: 'link';
+      readonly url: string;
+      readonly line: number;
+      readonly children: readonly TextNode[];
+    }
+  | { readonly kind: 'image'; readonly url: string; readonly line: number; readonly alt: string }
   | { readonly kind: 'code'; readonly text: string; readonly caption: string | undefined }
   | {
       readonly kind: 'fold';

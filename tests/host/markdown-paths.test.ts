@@ -4,11 +4,8 @@ import { expect, test } from 'vitest';
 import { explainWrongLink } from '../../labs/host/markdown/check-links.ts';
 import { readDocument } from '../../labs/host/markdown/read-document.ts';
 import type { LabDocument, ReadRequest } from '../../labs/host/protocol/lab-file.ts';
-import {
-  findSiteUrl,
-  findStatedMinutes,
-  listPathEntries,
-} from '../../labs/host/protocol/page-links.ts';
+import { findSiteUrl, listPathEntries, textOfItem } from '../../labs/host/protocol/page-links.ts';
+import { findStatedMinutes } from '../../labs/host/protocol/stated-time.ts';
 import { fence, frontmatter } from '../markdown/lab-files.ts';
 
 const sitePages = ['/', '/start/', '/stacked/', '/stacked/read/', '/incidents/node-not-ready/'];
@@ -85,6 +82,16 @@ test.each([
   ['(10-15 minutes)', 15],
   ['(2 members) (about 1 hour)', 60],
   ['(2 members)', undefined],
+  ['(1h30)', 90],
+  ['(10 Min.)', 10],
+  ['( ca. 10  min )', 10],
+  ['(1 hour and 15 minutes)', 75],
+  ['(1 hr. 15 min.)', 75],
+  ['(1:30 h)', 90],
+  ['(1,25 h)', 75],
+  ['(10 to 15 mins)', 15],
+  ['(45 min – 1 h)', 60],
+  ['(1:30)', undefined],
 ])('%s takes %s minutes', (text, minutes) => {
   expect(findStatedMinutes(text)).toBe(minutes);
 });
@@ -100,4 +107,66 @@ test('a path that travels by itself must link to pages that exist', () => {
   ]);
   const { warnings } = read({ name: 'path', text: '- [a](drain.md)', sitePages }).file;
   expect(warnings).toEqual([{ line: 1, message: expect.stringContaining('`--labs`') }]);
+});
+
+test.each([
+  ['an indented number', '1. [a](/a/)\n   2. [b](/b/)\n3. [c](/c/)'],
+  ['a number after a tab', '1. [a](/a/)\n\n\t2. [b](/b/)\n\n3. [c](/c/)'],
+  ['an indented list', 'Do these:\n\n    - [a](/a/)\n    - [b](/b/)\n\n## Then\n\t- [c](/c/)'],
+  ['an indented first item', '    1. [a](/a/)\n2. [b](/b/)\n3. [c](/c/)'],
+  ['bullets from Word', 'Do these:\n•\t[a](/a/)\n• Ask for access\n\uf0b7 [b](/b/)\n– [c](/c/)'],
+  ['numbers without a space', '1.[a](/a/)\n2)[b](/b/)\n3.Read [c](/c/)'],
+  ['bullets without a space', '-[a](/a/)\n*[b](/b/)\n•[c](/c/)'],
+  ['escaped markers', '1\\. [a](/a/)\n\n\\- [b](/b/)\n\n(3) [c](/c/)'],
+  ['a space inside a link', '- [a] (/a/)\n- [b](/b/)\n- [c](/c/)'],
+  ['an example in a block', `• [a](/a/)\n• [b](/b/)\n• [c](/c/)\n\n${fence('md', '• [d](/d/)')}`],
+  ['notes below an item', '1. [a](/a/)\n   1. One\n   2. Two\n2. [b](/b/)\n3. [c](/c/)'],
+  ['links in sentences', '- [a](/a/), or\n  [d](/d/)\n- [b](/b/)\n- [c](/c/)\n\nSee [e](/e/).'],
+  ['durations in sentences', '- [a](/a/) waits 5 minutes\n- [b (in 5 min)](/b/)\n- [c](/c/)'],
+  ['further reading', '- [a](/a/)\n- [b](/b/)\n- [c](/c/)\n\n## 📚 See also\n\n- [d](/d/)'],
+])('a path with %s has all its items, and no warning', (_, text) => {
+  const page = read({ name: 'path', text });
+  expect(urlsOf(page)).toEqual(['/a/', '/b/', '/c/']);
+  expect(page.file.warnings).toEqual([]);
+  expect(page.source.text).toBe(text);
+});
+
+test.each([
+  ['  - [b](/b/)', 2, 'indented below the one on line 1'],
+  ['\nDay 2\n2. [b](/b/)', 4, 'blank line above'],
+  ['- Laptop\n- Badge\n- VPN\n- [b](/b/)', 5, 'at least half'],
+  ['b) [b](/b/)', 2, 'isn’t in a list'],
+  ['→ [b](/b/)', 2, 'isn’t in a list'],
+  ['[b](/b/)', 2, 'isn’t in a list'],
+  ['\n| Day | Read |\n| - | - |\n| 2 | [b](/b/) |', 5, 'isn’t in a list'],
+  ['\n### [b](/b/)', 3, 'isn’t in a list'],
+  ['\n> - [b](/b/)', 3, 'in a quote'],
+  ['- [b](/b/) 3. [c](/c/)', 2, 'its own line'],
+  ['- [b](our lab.md)', 2, 'has no link'],
+  ['- (b)[/b/]', 2, 'has no link'],
+  ['- /b/', 2, 'has no link'],
+  ['- [b](/b/) (1:30)', 2, 'time isn’t understood'],
+  ['- [b](/b/) (half an hour)', 2, 'time isn’t understood'],
+  ['- [b](/b/) (2 days)', 2, 'time isn’t understood'],
+  ['- [b](/b/) – 20 min', 2, 'time isn’t understood'],
+  ['\n**See also**\n\n- [b](/b/)', 3, 'isn’t a heading'],
+  ['\n##See also\n\n- [b](/b/)', 3, 'Put a space'],
+  [`\n${fence('sh', 'brew install kubectl')}`, 1, 'the commands on line 3'],
+])('after an item, %j gets a warning for line %i', (rest, line, words) => {
+  expect(read({ name: 'path', text: `- [a](/a/)\n${rest}` }).file.warnings).toContainEqual({
+    line,
+    message: expect.stringContaining(words),
+  });
+});
+
+test('an item doesn’t take the time of one below it', () => {
+  const [entry] = listPathEntries(read({ name: 'path', text: '- [a](/a/)\n  - Ask (5 min)' }));
+  expect(findStatedMinutes(textOfItem(entry!.item))).toBeUndefined();
+});
+
+test('a path of other sites’ pages is told that a command made it a lab', () => {
+  const items = '• [a](https://wiki.example/a)\n• [b](https://wiki.example/b)';
+  const { file, isLab } = read({ name: 'path', text: `${items}\n\n${fence('sh', 'true')}` });
+  expect(isLab).toBe(true);
+  expect(file.warnings).toEqual([{ line: 1, message: expect.stringContaining('on line 4') }]);
 });

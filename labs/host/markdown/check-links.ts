@@ -1,7 +1,7 @@
 /* Finds the items of a path that lead nowhere, and suggests what they meant. */
 import { editDistance } from '../../shell/near-miss.ts';
 import type { LabDocument, Warning } from '../protocol/lab-file.ts';
-import { findSiteUrl, isAbsoluteUrl, listPathEntries } from '../protocol/page-links.ts';
+import { findSiteUrl, isAbsoluteUrl, listPathEntries, toSitePath } from '../protocol/page-links.ts';
 
 const QUOTED_LENGTH_MAX = 100;
 /** What it costs to match only the end of a URL, as when its folder is wrong or missing. */
@@ -23,10 +23,9 @@ export function checkLoneLinks(lab: LabDocument, pages: readonly string[]): Link
   const mistakes: Warning[] = [];
   const warnings: Warning[] = [];
   for (const { link } of listPathEntries(lab)) {
-    const { url } = link;
+    const { line, url } = link;
     if (isAbsoluteUrl(url) || findSiteUrl(url, pages)) continue;
 
-    const line = findLine(lab, url);
     const isOwnFile = !HOST_NAME.test(url) && /^[^/]|^\/labs\/|\.md\b/.test(url);
     if (isOwnFile) {
       const message = `${quote(url)} leads somewhere only once you publish this file with \`--labs\`. To send this path as a link, put that lab's own link here.`;
@@ -39,14 +38,26 @@ export function checkLoneLinks(lab: LabDocument, pages: readonly string[]): Link
 }
 
 /** Someone may have added a command to a path, such as how to install kubectl. */
-export function findLostPath(lab: LabDocument, pages: readonly string[]): Warning | undefined {
-  if (!lab.isLab || lab.words.steps.length > 0) return undefined;
+export function findLostPath({ body, file }: LabDocument): Warning | undefined {
+  if (file.hasLabSettings || file.steps.length > 0) return undefined;
 
-  const entries = listPathEntries({ ...lab, isLab: false });
-  const entry = entries.find(({ link }) => findSiteUrl(link.url, pages));
-  const message =
-    "This list isn't a path, because the file is a lab. To make it one, start each block of commands with ```sh skip.";
-  return entry && { line: findLine(lab, entry.link.url), message };
+  const links = listPathEntries({ body, isLab: false }).map(({ link }) => link);
+  const { closingBlocks } = file;
+  const [block] = closingBlocks;
+  const hasCourseLink = links.some(({ url }) => toSitePath(url) || url.includes('#md='));
+  // A runbook may have a list of links too, but it's mostly commands, and they come first.
+  const isMeant = hasCourseLink
+    ? links.length >= closingBlocks.length || links[0]!.line < block!.line
+    : links.length > Math.max(1, closingBlocks.length);
+  if (!isMeant) return undefined;
+
+  const reason = block
+    ? `the commands on line ${block.line} make the file a lab. For a path, start each block of commands with \`\`\`sh skip`
+    : 'a code block with a file name makes the file a lab. For a path, remove its `title`';
+  return {
+    line: links[0]!.line,
+    message: `This list isn't a path, because ${reason}. For a lab, move the list below \`## See also\`.`,
+  };
 }
 
 export function explainWrongLink(url: string, known: readonly string[]): string {

@@ -7,12 +7,15 @@ import {
   type MarkdownLab,
 } from '../../markdown/index.ts';
 import { isLabFile } from '../../markdown/is-lab-file.ts';
+import { Mistakes } from '../../markdown/mistakes.ts';
 import { readPageText } from '../../markdown/page-text.ts';
 import { parseText, plainTextOf, summarize } from '../../markdown/plain-text.ts';
 import { decodeLabFile, normalizeText } from '../../markdown/text.ts';
 import type { LabDocument, ReadReply, ReadRequest } from '../protocol/lab-file.ts';
 import { checkLoneLinks, findLostPath } from './check-links.ts';
+import { checkPath } from './check-path.ts';
 import { describeLab } from './lab-text.ts';
+import { repairLists } from './list-markers.ts';
 
 /** Stands for a `<` that the parser mustn't see. A backslash would show inside a code span. */
 const HIDDEN_BRACKET = '\ue001';
@@ -25,7 +28,9 @@ export function readDocument(request: ReadRequest): ReadReply {
     const { generation, version } = file;
     const source = { name, text: normalizeText(decodeLabFile(bytes)), version, generation };
     const words = describeForCard(file);
-    const lab = { source, file, words, isLab: isLabFile(file), ...readPageText(file) };
+    const written = { source, file, words, isLab: isLabFile(file), ...readPageText(file) };
+    // Repaired lists may exceed a limit that the file as written is within.
+    const lab = new Mistakes().attempt(() => withPath(written)) ?? written;
     return request.sitePages ? withCheckedLinks(lab, request.sitePages) : { lab };
   } catch (error) {
     if (error instanceof RangeError) {
@@ -43,12 +48,24 @@ export function readDocument(request: ReadRequest): ReadReply {
   }
 }
 
+/** A path's faults are only warnings, since its link has to open for those who already have it. */
+function withPath(written: LabDocument): LabDocument {
+  if (written.file.steps.length > 0) return written;
+
+  const file = { ...written.file, visibleText: repairLists(written.file.visibleText) };
+  const isChanged = file.visibleText !== written.file.visibleText;
+  const repaired = isChanged ? { ...written, file, ...readPageText(file) } : written;
+  const found = written.isLab ? [findLostPath(repaired) ?? []].flat() : checkPath(repaired);
+  const warnings = [...file.warnings, ...found].toSorted((one, other) => one.line - other.line);
+  const lab = written.isLab ? written : repaired;
+  return { ...lab, file: { ...lab.file, warnings } };
+}
+
 function withCheckedLinks(lab: LabDocument, sitePages: readonly string[]): ReadReply {
   const { mistakes, warnings } = checkLoneLinks(lab, sitePages);
   const [first, ...others] = mistakes;
   if (first) return { mistake: { ...first, ...(others.length > 0 && { others }) } };
-  const lost = findLostPath(lab, sitePages) ?? [];
-  const file = { ...lab.file, warnings: [lab.file.warnings, warnings, lost].flat() };
+  const file = { ...lab.file, warnings: [...lab.file.warnings, ...warnings] };
   return { lab: { ...lab, file, unlinked: warnings } };
 }
 

@@ -32,13 +32,22 @@ export function listPathEntries({ body, isLab }: Pick<LabDocument, 'body' | 'isL
   return isLab ? [] : findEntries(body);
 }
 
-function findEntries(nodes: readonly TextNode[]): PathEntry[] {
+export function isAsideTitle(title: string): boolean {
+  return ASIDE_ANCHOR.test(title.toLowerCase().match(/\w+/g)?.join('-') ?? '');
+}
+
+export function withoutAsides(nodes: readonly TextNode[]): TextNode[] {
   let isAside = false;
-  return nodes.flatMap((node) => {
+  return nodes.filter((node) => {
     if (typeof node === 'object' && node.kind === 'element' && /^h\d$/.test(node.tag)) {
-      isAside = ASIDE_ANCHOR.test(node.anchor ?? '');
+      isAside = isAsideTitle(node.anchor ?? '');
     }
-    if (isAside) return [];
+    return !isAside;
+  });
+}
+
+function findEntries(nodes: readonly TextNode[]): PathEntry[] {
+  return withoutAsides(nodes).flatMap((node) => {
     if (typeof node === 'object' && node.kind === 'fold') return findEntries(node.children);
     if (!isList(node)) return [];
 
@@ -57,21 +66,20 @@ function isList(node: TextNode): node is Element {
   return typeof node === 'object' && node.kind === 'element' && ['ol', 'ul'].includes(node.tag);
 }
 
-/** A table of contents and a list of contacts have nothing to finish. */
 function findOwnLink({ children }: Element): Reference | undefined {
-  return listReferences(children.filter((child) => !isList(child))).find(
-    ({ kind, url }) => kind === 'link' && !/^(?:#|mailto:|$)/i.test(url),
-  );
+  return listReferences(children.filter((child) => !isList(child))).find(isItemLink);
 }
 
-/** Reads `(20 min)`, `(1.5 hours)` or `(1h 30m)`. Of `(10-15 min)`, it takes the longer time. */
-export function findStatedMinutes(text: string): number | undefined {
-  const amount = String.raw`(?:\d+ ?[-–] ?)?(\d{1,3}(?:[.,]\d)?) ?`;
-  const time = String.raw`(?:${amount}h(?:ours?|rs?)?)? ?(?:${amount}m(?:in(?:ute)?s?)?)?`;
-  const pattern = new RegExp(String.raw`\((?:about |~)?(?=\d)${time}\)`, 'i');
-  const [, hours = '0', minutes = '0'] = pattern.exec(text) ?? [];
-  const parse = (count: string): number => Number(count.replace(',', '.'));
-  return Math.round(parse(hours) * 60 + parse(minutes)) || undefined;
+/** A table of contents and a list of contacts have nothing to finish. */
+export function isItemLink({ kind, url }: Reference): boolean {
+  return kind === 'link' && !/^(?:#|mailto:|$)/i.test(url);
+}
+
+/** The text of an item or its link, without any list below it. */
+export function textOfItem(node: TextNode, omitted?: TextNode): string {
+  if (typeof node === 'string') return node;
+  if (node === omitted || !('children' in node)) return '';
+  return node.children.map((child) => (isList(child) ? '' : textOfItem(child, omitted))).join('');
 }
 
 export function isAbsoluteUrl(url: string): boolean {

@@ -3,11 +3,12 @@ import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts'
 import type { LabDocument, TextNode } from '../../../labs/host/protocol/lab-file.ts';
 import {
   findSiteUrl,
-  findStatedMinutes,
   listPathEntries,
+  textOfItem,
   toSitePath,
   type Reference,
 } from '../../../labs/host/protocol/page-links.ts';
+import { findStatedMinutes } from '../../../labs/host/protocol/stated-time.ts';
 import { linkTo } from '../../link-to.ts';
 import { outlineLab } from '../../progress/lab-outline.ts';
 import type { PathItem } from '../../progress/path/path-item.ts';
@@ -28,10 +29,10 @@ export async function findPathItems(
     const target = await findTarget(link, urls, pages);
     if (target === undefined) continue;
 
-    const minutes = findStatedMinutes(textOf(item));
+    const minutes = findStatedMinutes(textOfItem(item));
     const stated = minutes && { minutes, isTimeStated: true };
     // A bare URL is a poor title.
-    const label = textOf(link).trim();
+    const label = textOfItem(link).trim();
     const title = label === link.url || label === '' ? target.title : label;
     items.set(item, { ...target, ...stated, title });
   }
@@ -70,9 +71,4 @@ async function readCarried(encoded: string): Promise<Partial<PathItem>> {
     ...(words.steps.length > 0 && { labs: [outlineLab(words)] }),
     ...(file.isIncident && { isIncident: true }),
   };
-}
-
-function textOf(node: TextNode): string {
-  if (typeof node === 'string') return node;
-  return 'children' in node ? node.children.map(textOf).join('') : '';
 }
