@@ -1,8 +1,10 @@
-import { readStoredJson } from '../storage/stored.ts';
+import { listKeys, readStoredJson } from '../storage/stored.ts';
 
 /** The number in each key is a format version. Increment it when the value's shape changes. */
 export const STEPS_PREFIX = 'quorate:progress:1:';
 export const EDITION_PREFIX = 'quorate:lab-edition:1:';
+/** The copy of a Markdown lab's file, with its title. */
+export const LAB_FILE_PREFIX = 'quorate:lab-file:1:';
 const CHANGED = 'quorate:progress-changed';
 
 /** The ids of the steps of a lesson that this reader has ever passed. */
@@ -10,6 +12,14 @@ export function readProgress(lesson: string): readonly string[] {
   const stored = readStoredJson(STEPS_PREFIX + lesson);
   if (!Array.isArray(stored)) return [];
   return stored.filter((id): id is string => typeof id === 'string');
+}
+
+/** The ids of the labs in which this reader has passed a step. */
+export function listStartedLabs(): string[] {
+  return listKeys()
+    .filter((key) => key.startsWith(STEPS_PREFIX))
+    .map((key) => key.slice(STEPS_PREFIX.length))
+    .filter((lab) => readProgress(lab).length > 0);
 }
 
 export type LabStep = readonly [lab: string, step: string];

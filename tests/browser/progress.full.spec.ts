@@ -58,6 +58,20 @@ test('progress is shown, exported, imported and printed', { tag: '@smoke' }, asy
   await expect(page.getByRole('button')).toHaveCount(0);
 });
 
+test('a rehearsal counts as progress', async ({ page, request }) => {
+  const { labs, title } = (await (await request.get('/pages.json')).json())[
+    '/rehearse/restore-etcd/'
+  ];
+  const { guided, id } = labs[0];
+  const stored = { [`quorate:progress:1:${id}`]: JSON.stringify(guided.slice(0, 1)) };
+  await page.addInitScript((values) => Object.assign(localStorage, values), stored);
+  await page.goto('/progress/');
+  await expect(page.locator('.q-other-labs tbody tr')).toHaveText([
+    `${title}1 of ${guided.length}`,
+  ]);
+  await expect(page.getByText('No progress in this browser yet.')).toBeHidden();
+});
+
 test('a chapter stays complete when it gains a step, and full storage offers an export', async ({
   page,
 }) => {

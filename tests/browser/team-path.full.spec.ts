@@ -99,6 +99,18 @@ test('a colleague follows a published path, and the lead sees it', async ({ home
   await expect(page.locator('.q-path-problems')).toContainText('cut.json: The file is truncated');
   await expect(summary).toContainText('0 of 4 done');
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('progress:1');
+
+  // The same file, as colleagues with that name would export it from their browsers.
+  const namesakes = ['a', 'b', 'c', 'd', 'e', 'f', 'g'].map((browser) => ({
+    name: `${browser}.json`,
+    mimeType: 'application/json',
+    buffer: Buffer.from(exported.replace(/"browser": "\w+"/, `"browser": "${browser}"`)),
+  }));
+  await page.getByLabel('Progress files').setInputFiles(namesakes);
+  await expect(page.getByText('Finished this path: 0 of 8.')).toBeVisible();
+  await report.evaluate((region) => region.scrollTo(region.scrollWidth, 0));
+  await expect(report.getByRole('columnheader').last()).toBeInViewport();
+  await expect(report.getByRole('rowheader', { name: 'Overview' })).toBeInViewport({ ratio: 0.9 });
   expect(await findViolations(page, '[data-lab-text]')).toEqual([]);
 });
 
@@ -139,6 +151,13 @@ test('a path written in the editor works as a link, with a lab in it', async ({ 
     /Line 4: .*Did you mean \/scheduler\/\?/,
   );
 
+  await page
+    .locator('input[type=file]')
+    .first()
+    .setInputFiles('tests/host/stored/progress-file-1.json');
+  await expect(page.getByText('progress-file-1.json is a progress file.')).toBeVisible();
+  await expect(page.locator('.cm-content')).toContainText('schedular');
+
   await page.locator('.cm-content').fill(text.replace('schedular', 'scheduler'));
   await page.getByRole('tab', { name: 'Preview' }).click();
   await expect(page.locator('.q-path-summary')).toContainText('0 of 2 done');
@@ -161,4 +180,20 @@ test('a path written in the editor works as a link, with a lab in it', async ({ 
   await writeTheFile(page);
   await page.goto(link);
   await expect(page.locator('.q-path-summary')).toContainText(/1 of 2 done.*Next: Scheduling/s);
+
+  // The lead corrects a heading, which changes the lab's id and its step's.
+  const corrected = await encodeLabFile({ name: 'keys', text: lab.replace('Write', 'Create') });
+  const newPath = `1. [Keys](/lab/#md=${corrected})`;
+  await page.goto('/progress/');
+  await expect(page.locator('.q-other-labs tbody tr')).toHaveText(['Keys1 step']);
+  await expect(page.getByText('No progress in this browser yet.')).toBeHidden();
+  // Release 0.5.0 didn't store the steps by position.
+  const removed = await page.evaluate(() => {
+    const keys = Object.keys(localStorage).filter((key) => /:markdown\/\w+\/1\./.test(key));
+    for (const key of keys) localStorage.removeItem(key);
+    return keys;
+  });
+  expect(removed).toHaveLength(1);
+  await page.goto(`/page/#md=${await encodeLabFile({ name: 'ours', text: newPath })}`);
+  await expect(page.locator('.q-path-summary')).toContainText('1 of 1 done');
 });

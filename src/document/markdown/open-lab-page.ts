@@ -4,7 +4,8 @@ import { decodeLabFileLink } from '../../../labs/host/protocol/lab-file-link.ts'
 import type { LabDocument } from '../../../labs/host/protocol/lab-file.ts';
 import { findPart } from '../../chapter/frame/draw-frame.ts';
 import { linkTo } from '../../link-to.ts';
-import { readProgress } from '../../progress/passed-steps.ts';
+import { saveVersionSteps } from '../../progress/linked-versions.ts';
+import { onProgress, readProgress } from '../../progress/passed-steps.ts';
 import { saveSteps } from '../../progress/save-steps.ts';
 import { endTrial } from './trials.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
@@ -56,6 +57,7 @@ export async function openLabPage(container: HTMLElement): Promise<void> {
     ? h(UpdateNote, { lab, id: published.id, isEarlier })
     : h(LinkNote, { lab });
   endTrial(lab.words.id);
+  if (!published) onProgress(() => saveVersionSteps(lab));
   const onOpen = (session: LabSession): void => {
     if (isEarlier && typeof current === 'object') creditOnFinish(session, current, own!.id);
   };

@@ -6,10 +6,8 @@ import { isLabSource } from '../../../labs/host/protocol/lab-file-link.ts';
 import type { LabSource } from '../../../labs/host/protocol/lab-file.ts';
 import { draftsOf } from '../../lab/files/drafts.ts';
 import { findUsedKeys, withDatabase } from '../../lab/session/records/file-texts.ts';
+import { LAB_FILE_PREFIX } from '../../progress/passed-steps.ts';
 import { listSavedKeys, readStoredJson, writeStoredJson } from '../../storage/stored.ts';
-
-/** The number is the format's version. A lab's id follows. */
-export const LAB_FILE_PREFIX = 'quorate:lab-file:1:';
 
 export interface SavedFile extends LabSource {
   readonly title: string;

@@ -11,11 +11,14 @@ import {
 import { findStatedMinutes } from '../../../labs/host/protocol/stated-time.ts';
 import { linkTo } from '../../link-to.ts';
 import { outlineLab } from '../../progress/lab-outline.ts';
+import { nameVersion, saveVersionSteps } from '../../progress/linked-versions.ts';
+import { listStartedLabs } from '../../progress/passed-steps.ts';
 import type { PathItem } from '../../progress/path/path-item.ts';
 import { loadSitePages, type SitePages } from '../../progress/path/site-pages.ts';
 import { findPublishedUrl, isExternalLink } from '../markdown/lab-urls.ts';
 import type { PublishedLab } from '../markdown/published-lab.ts';
 import { readLabFile } from '../markdown/read-lab-file.ts';
+import { listSavedFiles } from '../markdown/saved-files.ts';
 
 /** By the list item that each comes from. An item whose link leads nowhere is only text. */
 export async function findPathItems(
@@ -64,11 +67,25 @@ async function readCarried(encoded: string): Promise<Partial<PathItem>> {
   const reply = typeof source === 'object' ? await readLabFile(source) : undefined;
   if (reply === undefined || 'mistake' in reply) return { key: encoded };
 
+  await noteSavedVersions(reply.lab);
   const { file, words } = reply.lab;
   return {
     key: words.id,
     title: words.title,
-    ...(words.steps.length > 0 && { labs: [outlineLab(words)] }),
+    ...(words.steps.length > 0 && { labs: [outlineLab(words)], version: nameVersion(reply.lab) }),
     ...(file.isIncident && { isIncident: true }),
   };
+}
+
+/** Releases up to 0.5.0 stored a lab's steps only under its id, but kept its file. */
+async function noteSavedVersions({ source, words }: LabDocument): Promise<void> {
+  const started = listStartedLabs();
+  for (const [id, saved] of listSavedFiles()) {
+    const isRelated = saved.name === source.name || saved.title === words.title;
+    const isNoted = started.some((lab) => lab.startsWith(`${id}/`));
+    if (!isRelated || isNoted || !started.includes(id)) continue;
+
+    const reply = await readLabFile(saved);
+    if ('lab' in reply) saveVersionSteps(reply.lab);
+  }
 }

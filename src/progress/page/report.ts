@@ -1,8 +1,10 @@
 /* Fills the progress page's tables, which are built empty, from the browser's storage. */
 import { listKeys } from '../../storage/stored.ts';
+import { load } from '../../ui/loading/report.ts';
 import { readResults } from '../incident-results.ts';
 import { isStarted, readChapterStatus, type ChapterStatus } from '../chapter-status.ts';
 import type { ChapterOutline } from '../outline.ts';
+import { listStartedLabs } from '../passed-steps.ts';
 import { describeResults, isComplete, type ProgressCount } from '../status.ts';
 
 export const base = import.meta.env.BASE_URL.replace(/\/$/, '');
@@ -34,8 +36,20 @@ export function showProgress(): void {
   showTotal('all-incidents', resolved);
 
   const hasPracticed = listKeys().some((key) => /^quorate:(?:checkpoint|diagnosis):/.test(key));
-  field('empty').hidden = statuses.some(isStarted) || resolved.includes(true) || hasPracticed;
+  const hasStarted = statuses.some(isStarted) || listStartedLabs().length > 0;
+  field('empty').hidden = hasStarted || resolved.includes(true) || hasPracticed;
+  void showOtherLabs();
   field('date').textContent = new Date().toLocaleDateString('en-GB', { dateStyle: 'long' });
+}
+
+/** Most readers have none, so their code loads on demand. */
+async function showOtherLabs(): Promise<void> {
+  const table = field('other-labs');
+  table.hidden = !listStartedLabs().some((id) => /^(?:rehearse|markdown)\//.test(id));
+  if (table.hidden) return;
+
+  const otherLabs = await load('The list of your other labs', import('./other-labs.ts'));
+  await otherLabs?.fillOtherLabs(table);
 }
 
 function showChapter(row: HTMLElement, { labs, yourTurn, quiz }: ChapterStatus): void {

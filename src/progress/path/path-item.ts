@@ -1,5 +1,6 @@
 /* One item of a path, and how far someone is with it. */
 import { plural } from '../../ui/plural.ts';
+import { withOtherVersions } from '../linked-versions.ts';
 import type { LabOutline } from '../outline.ts';
 import type { ProgressSource } from '../progress-source.ts';
 import { countSteps, describeResults, groupLabs, isComplete } from '../status.ts';
@@ -16,6 +17,8 @@ export interface PathItem extends SitePage {
   readonly href: string;
   /** The item's own words give its time, so it isn't shown again. */
   readonly isTimeStated?: boolean;
+  /** Set for a lab that travels in its link: see linked-versions.ts. */
+  readonly version?: string;
 }
 
 export interface Remark {
@@ -45,7 +48,9 @@ export function readStatus(item: PathItem, source: ProgressSource): ItemStatus {
   if (item.labs === undefined) {
     return statusOf(source.steps(CHECKED_OFF).includes(item.key) ? 'Done' : '');
   }
-  const status = readLabStatus(item.labs, source);
+  const { labs, version } = item;
+  const counted = version ? withOtherVersions(source, labs[0]!, version) : source;
+  const status = readLabStatus(labs, counted);
   return item.isIncident ? statusOf(status.isDone ? 'Resolved' : '') : status;
 }
 
