@@ -31,6 +31,8 @@ export interface Side {
   readonly isComplete: boolean;
 }
 
+/** Beyond this, the results that were simulated first don't survive a reload. */
+const DESIGNS_STORED_MAX = 10;
 const NAMES: Readonly<Record<Slot, string>> = { design: 'Design A', compared: 'Design B' };
 
 export class DesignerState {
@@ -122,6 +124,7 @@ export class DesignerState {
     batch(() => {
       this.stop(this.#hasRun() ? 'The design changed.' : '');
       this.query.value = query;
+      if (this.#replies.value.size > 0) this.#store();
     });
   }
 
@@ -133,12 +136,27 @@ export class DesignerState {
   #setReplies(replies: Replies): void {
     batch(() => {
       this.#replies.value = replies;
-      // Storing only the designs on the page bounds the size.
-      const shown = this.sides.value.flatMap(({ drill: { design, results } }) =>
-        results.map((result) => [keyOf(design, result.failure), { result }] as const),
-      );
-      this.isUnsaved.value = !storeReplies(new Map(shown), this.manifests.workloads.value);
+      this.#store();
     });
+  }
+
+  /** Back returns to earlier designs, so their results are stored too, as far as there's room. */
+  #store(): void {
+    const shown = this.sides.value.map(({ drill: { design } }) => formatDesignQuery({ design }));
+    const results = [...this.#replies.value].filter(([, reply]) => 'result' in reply);
+    const latestFirst = new Set([...shown, ...results.map(([key]) => designOf(key)).toReversed()]);
+    const designs = [...latestFirst].slice(0, DESIGNS_STORED_MAX);
+    const tryToStore = (): boolean => {
+      const kept = results.filter(([key]) => designs.includes(designOf(key)));
+      return storeReplies(new Map(kept), this.manifests.workloads.value);
+    };
+
+    let isStored = tryToStore();
+    while (!isStored && designs.length > new Set(shown).size) {
+      designs.pop();
+      isStored = tryToStore();
+    }
+    this.isUnsaved.value = !isStored;
   }
 
   #hasRun(): boolean {
@@ -174,4 +192,9 @@ export class DesignerState {
 
 function keyOf(design: Design, failure: Failure): string {
   return `${formatDesignQuery({ design })} ${failure.id}`;
+}
+
+/** A query has no spaces. */
+function designOf(key: string): string {
+  return key.slice(0, key.indexOf(' '));
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { resize } from '../../../labs/designer/design.ts';
+import { resize, type Design } from '../../../labs/designer/design.ts';
 import { formatDesignQuery, STARTING_DESIGN } from '../../../labs/designer/url.ts';
 import type { FailureReply, FailureRequest } from '../../../labs/host/protocol/drill.ts';
 import drillWorker from '../../../labs/host/worker/drill-worker.ts?worker&url';
@@ -146,6 +146,42 @@ test('a reload keeps the results, and the rest of an unfinished run can follow',
   second.run();
   expect(answer()).toHaveLength(second.sides.value[0]!.failures.length - 2);
   expect(new DesignerState().sides.value).toEqual(second.sides.value);
+});
+
+/** As a reload of that design's URL does. */
+function isCompleteAfterReload(design: Design): boolean {
+  visit(`?${formatDesignQuery({ design })}`);
+  return new DesignerState().sides.value[0]!.isComplete;
+}
+
+function applyFix(state: DesignerState, design: Design): void {
+  state.replace({ design });
+  state.run();
+  answer();
+}
+
+test('a replaced design keeps its results through Back and a reload, in either order', () => {
+  const state = finishedState();
+  applyFix(state, larger);
+  expect([larger, STARTING_DESIGN].map(isCompleteAfterReload)).toEqual([true, true]);
+  state.readUrl();
+  expect([STARTING_DESIGN, larger].map(isCompleteAfterReload)).toEqual([true, true]);
+});
+
+test('earlier designs’ results give way to those on the page when storage is short', () => {
+  const write = sessionStorage.setItem.bind(sessionStorage);
+  const state = finishedState();
+  const room = sessionStorage.getItem(RESULTS_KEY)!.length * 1.9;
+  vi.spyOn(sessionStorage, 'setItem').mockImplementation((key, text) => {
+    if (text.length > room) throw new DOMException('Full', 'QuotaExceededError');
+    write(key, text);
+  });
+  applyFix(state, larger);
+  expect(state.isUnsaved.value).toBe(false);
+  expect([larger, STARTING_DESIGN].map(isCompleteAfterReload)).toEqual([true, false]);
+  // Back, on the page that still has both.
+  state.readUrl();
+  expect(isCompleteAfterReload(STARTING_DESIGN)).toBe(true);
 });
 
 test('stored results are shown only with the manifests and the simulator that made them', () => {
