@@ -8,6 +8,10 @@ const DOUBLE_TAP_MS = 500;
 const BLOCKED = 'Browser storage is blocked or isn’t working.';
 const EVICTABLE =
   'This browser hasn’t agreed to keep the site’s data, so it may delete the copy and your progress if space runs low.';
+const REMOVE =
+  'Remove the offline copy? You’ll need a connection to open the course. Your progress stays.';
+const REMOVE_WHILE_OFFLINE =
+  'You’re offline, so without the offline copy, the course won’t open until you have a connection again. Remove it anyway? Your progress stays.';
 
 /** `measure` shows the size, and only then is `save` on offer. */
 export type OfflineAction = 'measure' | 'save' | 'cancel' | 'remove' | 'retry';
@@ -29,6 +33,7 @@ export class OfflineControl {
   readonly #root: string;
   readonly #store: CopyStore;
   readonly #onChange: (view: OfflineView) => void;
+  readonly #confirm: (question: string) => boolean;
   #copy: OfflineCopy | undefined;
   #hasFiles = false;
   #isPersistent = false;
@@ -37,10 +42,15 @@ export class OfflineControl {
   #pressedAtMs = -Infinity;
 
   /** `root` is the site's whole URL, ending in `/`. */
-  constructor(root: string, onChange: (view: OfflineView) => void) {
+  constructor(
+    root: string,
+    onChange: (view: OfflineView) => void,
+    confirm: (question: string) => boolean,
+  ) {
     this.#root = root;
     this.#store = new CopyStore(root);
     this.#onChange = onChange;
+    this.#confirm = confirm;
   }
 
   async press(action: OfflineAction, atMs: number): Promise<void> {
@@ -48,7 +58,7 @@ export class OfflineControl {
     this.#pressedAtMs = atMs;
     if (action === 'measure') await this.#measure();
     else if (action === 'save' || action === 'retry') await this.#save(true);
-    else await this.#remove();
+    else if (action === 'cancel' || this.#confirmRemoval()) await this.#remove();
   }
 
   /** Continues an unfinished download, or fetches a newer build. */
@@ -109,6 +119,16 @@ export class OfflineControl {
     await this.refresh(next);
   }
 
+  #confirmRemoval(): boolean {
+    // `onLine` is also true on a network that doesn't reach the site.
+    const isOffline = navigator.onLine === false || this.#isUnreachable;
+    return this.#confirm(isOffline ? REMOVE_WHILE_OFFLINE : REMOVE);
+  }
+
+  get #isUnreachable(): boolean {
+    return this.#activity.kind === 'failed' && this.#activity.why === UNREACHABLE;
+  }
+
   async #remove(): Promise<void> {
     this.#saving?.abort();
     this.#saving = undefined;
@@ -130,7 +150,7 @@ export class OfflineControl {
       status: formatStatus(activity, this.#copy, this.#hasFiles, this.#isPersistent),
       action: this.#nextAction(),
       canRetry: this.#hasFiles && (isFailed || (!this.#copy && activity.kind !== 'saving')),
-      isOffline: isFailed && activity.why === UNREACHABLE && this.#copy !== undefined,
+      isOffline: this.#isUnreachable && this.#copy !== undefined,
     });
   }
 

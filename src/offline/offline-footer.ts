@@ -23,7 +23,9 @@ function show({ status, action, canRetry, isOffline }: OfflineView): void {
   if (isOffline) document.querySelector('.without-network')?.removeAttribute('hidden');
 }
 
-export const control = new OfflineControl(location.origin + linkTo('/'), show);
+export const control = new OfflineControl(location.origin + linkTo('/'), show, (question) =>
+  confirm(question),
+);
 
 addEventListener('online', () => void control.update());
 addEventListener('focus', () => void control.refresh());

@@ -62,6 +62,7 @@ test('a saved course works offline, including its figures and labs', async ({ co
   await expect(page.getByText('Pages added since you saved it')).toBeVisible();
 
   await context.setOffline(false);
+  page.once('dialog', (dialog) => dialog.accept());
   await page.locator('q-offline').getByRole('button', { name: 'Remove offline copy' }).click();
   await expect(page.locator('q-offline')).toContainText('Offline copy removed');
   expect(await page.evaluate(() => caches.keys())).toEqual([]);

@@ -31,6 +31,8 @@ export class FakeOrigin {
   readonly #sites = new Map<string, Map<string, string>>();
   /** Answers in place of the server, if it returns anything. */
   fault: Fault | undefined;
+  /** The reader's answer to a question. */
+  readonly confirm = vi.fn<(question: string) => boolean>(() => true);
   entriesMax = Infinity;
   /** The browser's answer to a request for persistent storage. */
   grantsPersistence: Promise<boolean> = Promise.resolve(true);
@@ -131,7 +133,11 @@ export class FakeOrigin {
   openTab(base = '/') {
     let nowMs = 0;
     const views: OfflineView[] = [];
-    const control = new OfflineControl(ORIGIN + base, (view) => views.push(view));
+    const control = new OfflineControl(
+      ORIGIN + base,
+      (view) => views.push(view),
+      (question) => this.confirm(question),
+    );
     const view = (): OfflineView => views.at(-1)!;
     return {
       view,

@@ -260,6 +260,22 @@ it.each([1, 2])('a stored copy in format %i works until it’s replaced', async 
   expect(origin.caches.size).toBe(0);
 });
 
+it('asks before it removes the copy, and warns a reader who is offline', async () => {
+  const build = await save('1');
+  const tab = origin.openTab();
+  origin.confirm.mockReturnValue(false);
+  await tab.load();
+  expect((await tab.press('remove')).status).toMatch(SAVED);
+  origin.fault = disconnect;
+  await tab.load();
+  await tab.press('remove');
+  expect(origin.confirm.mock.calls.flat()).toEqual([
+    expect.stringMatching(/^Remove the offline copy\?/),
+    expect.stringMatching(/^You’re offline/),
+  ]);
+  await expectCopy(build);
+});
+
 it('a sign-in page that format 1 saved as a script isn’t carried over', async () => {
   origin.restore(1);
   origin.caches.get('quorate-site')!.set(`${ORIGIN}/_astro/shared.js`, SIGN_IN);
