@@ -30,6 +30,17 @@ export function observeSsh(host: Host, terminal: Terminal): SshState | undefined
   return state;
 }
 
+/** Whether the process belongs to the terminal's foreground job, on its own host or over ssh. */
+export function isInForeground(host: Host, terminal: Terminal, process: Process): boolean {
+  let job = foregroundOf(host, terminal);
+  for (let depth = 1; depth <= NESTED_SESSIONS_MAX && !job.includes(process); depth++) {
+    const session = findSession(job);
+    if (session === undefined) return false;
+    job = remoteJobOf(session);
+  }
+  return job.includes(process);
+}
+
 function foregroundOf(host: Host, { foregroundGroup }: Terminal): Process[] {
   return [...host.processes.values()].filter(({ group }) => group === foregroundGroup);
 }

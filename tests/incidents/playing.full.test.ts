@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test, vi } from 'vitest';
 import { parts } from '../../labs/host/parts.ts';
 import { formatDebrief } from '../../labs/host/protocol/debrief.ts';
@@ -41,6 +42,26 @@ test('nothing shows the cause until the reader asks', async () => {
 
   // The page wraps long lines itself, so the command must not wrap them too.
   expect(attempt.type('incident ticket', TTY_COLUMNS).output).toMatch(/Customers reach.{100}/);
+});
+
+test('a check that reboots the reader’s host still prints its verdict, once', async () => {
+  const attempt = await open();
+  const { run, session } = attempt;
+  const press = (text: string): void => {
+    session.input({ type: 'type', terminal: 'workstation', text });
+    attempt.wait(2);
+  };
+  press('ssh worker-1\r');
+  press('systemctl enable --now kubelet\r');
+  press('incident check\r');
+  while (!run.check.isRestarting) attempt.wait(1);
+  attempt.wait(30);
+  press('echo half');
+  while (run.check.process) attempt.wait(1);
+  const screen = stripVTControlCharacters(session.takeOutput('workstation'));
+  expect(screen).toMatch(/Connection to worker-1 closed[^]*Resolved\. The cluster works/);
+  expect(screen).toMatch(/\nroot@workstation:~# echo half$/);
+  expect(attempt.type('; incident check').output.match(/Resolved\./g)).toHaveLength(1);
 });
 
 test('after a relapse, the verdict says to repair the fault again, not to wait', async () => {

@@ -17,6 +17,7 @@ const PAUSE_US = 50 * MILLISECOND;
 const SHOWN_MAX = 4 * BURST;
 /** Lines that were typed ahead can each end before the UI hears of the first. */
 const PROMPTS_KEPT = 32;
+const LINE_KEPT_CHARS = 4_096;
 
 /** A line editor turns bracketed paste on (`h`) at a prompt and off (`l`) when the line ends. */
 const BRACKETED_PASTE = '\u001b[?2004';
@@ -32,6 +33,8 @@ export class ScreenTty extends Tty {
   #drawn = 0;
   #prompts = 0;
   #isEdited = false;
+  /** All output since the prompt began. Printing it again redraws the line. */
+  #line = '';
 
   constructor(host: Host, size: WindowSize, name: string) {
     super(host, size, name);
@@ -58,6 +61,11 @@ export class ScreenTty extends Tty {
     return error;
   }
 
+  /** Prints lines that come from no process, above the line that's being edited if there is one. */
+  interject(lines: string): void {
+    this.announce(this.#isEdited ? `\r\u001b[J${lines}${this.#line}` : `\n${lines}`);
+  }
+
   override reset(): void {
     super.reset();
     this.#isEdited = false;
@@ -77,9 +85,13 @@ export class ScreenTty extends Tty {
 
   #readEditing(text: string): void {
     const at = text.lastIndexOf(BRACKETED_PASTE);
-    if (at < 0) return;
+    if (at < 0) {
+      if (this.#isEdited && this.#line.length < LINE_KEPT_CHARS) this.#line += text;
+      return;
+    }
     this.#isEdited = text[at + BRACKETED_PASTE.length] === 'h';
-    if (this.#isEdited) this.#addPrompt(text.slice(at + BRACKETED_PASTE.length + 1));
+    this.#line = text.slice(at + BRACKETED_PASTE.length + 1);
+    if (this.#isEdited) this.#addPrompt(this.#line);
     // Reset the output count for each command line. Typing a line key by key redraws it more often
     // than a replay does, which enters it all at once, and both must pause at the same point.
     this.#drawn = 0;

@@ -81,17 +81,25 @@ function* showStatus(process: Process, { api, customers }: IncidentRun): Task<nu
 function* followCheck(process: Process, run: IncidentRun): Task<number> {
   const { check } = run;
   check.start();
+  if (check.process) run.followers.add(process);
   for (;;) {
     const current = check.state;
     if (current.state === 'running') yield* printWrapped(process, `${current.message}...`);
     else if (current.state !== 'idle') {
-      yield* printWrapped(process, `${verdictLabels[current.state]} ${current.message}`);
-      const result = describeResult(run);
-      if (result !== undefined) yield* printWrapped(process, result);
+      for (const text of formatVerdict(run, columnsOf(process))) yield* process.print(text);
       return current.state === 'passed' ? 0 : 1;
     }
     if (check.state === current) yield* wait(check.changed.changed);
   }
+}
+
+/** The verdict's paragraphs. There are none until a check has ended. */
+export function formatVerdict(run: IncidentRun, columns: number): string[] {
+  const { state } = run.check;
+  if (state.state === 'idle' || state.state === 'running') return [];
+  const verdict = wrap(`${verdictLabels[state.state]} ${state.message}`, columns);
+  const result = describeResult(run);
+  return result === undefined ? [verdict] : [verdict, wrap(result, columns)];
 }
 
 function* showHint(process: Process, run: IncidentRun): Task<number> {
@@ -138,12 +146,19 @@ function describeResult({ scenario, score }: IncidentRun): string | undefined {
 /** The terminal width that the web page always reports. The page wraps text by itself. */
 const PAGE_COLUMNS = 190;
 
-/** Prints prose without its backticks, wrapped at word boundaries to fit the terminal. */
 function printWrapped(process: Process, text: string): Task<void> {
-  const width = process.streams[1]?.terminal?.size.columns ?? 100;
+  return process.print(wrap(text, columnsOf(process)));
+}
+
+function columnsOf(process: Process): number {
+  return process.streams[1]?.terminal?.size.columns ?? 100;
+}
+
+/** Prose without its backticks, wrapped at word boundaries to fit the terminal. */
+function wrap(text: string, width: number): string {
   const plain = text.replaceAll('`', '');
-  if (width === PAGE_COLUMNS) return process.print(`${plain}\n`);
+  if (width === PAGE_COLUMNS) return `${plain}\n`;
   const columns = Math.max(20, Math.min(100, width));
   const line = new RegExp(`(?=.{${columns}})(.{1,${columns - 1}}) `, 'g');
-  return process.print(`${plain.replace(line, '$1\n')}\n`);
+  return `${plain.replace(line, '$1\n')}\n`;
 }

@@ -27,7 +27,8 @@ import { HINT_COUNT, type Score } from '../protocol/incident-result.ts';
 import { loadExpectations } from '../steps/load-expectations.ts';
 import { BackOffs } from '../waits/back-offs.ts';
 import { Check, listExpectations, type CheckContext } from './check.ts';
-import { incidentCommand } from './command.ts';
+import { formatVerdict, incidentCommand } from './command.ts';
+import { Followers } from './followers.ts';
 import {
   API_PERIOD_US,
   apiTraffic,
@@ -59,6 +60,7 @@ export class IncidentRun {
   readonly scenario: Scenario;
   readonly customers = this.#history('Customer');
   readonly api = this.#history('API');
+  readonly followers: Followers;
   /** `check` and `brief` are set when the reader is paged, before `start` returns. */
   check!: Check;
   brief!: IncidentBrief;
@@ -79,6 +81,7 @@ export class IncidentRun {
   private constructor(cluster: Cluster, scenario: Scenario) {
     this.#cluster = cluster;
     this.scenario = scenario;
+    this.followers = new Followers(cluster);
     this.#distraction = findDistraction(scenario.incident, cluster.topology);
     cluster.kernel.backOffs = this.#backOffs;
   }
@@ -183,7 +186,10 @@ export class IncidentRun {
     api.downtime.start(impact.api, intermittent.includes('api'));
     const backOffs = this.#backOffs;
     const context = { cluster, scenario, host, customers, api, backOffs, ...audits };
-    this.check = new Check(context, (verdict) => this.#noteVerdict(verdict));
+    this.check = new Check(context, (verdict) => {
+      this.#noteVerdict(verdict);
+      this.followers.printVerdict((columns) => formatVerdict(this, columns).join(''));
+    });
     this.#note({ atUs: kernel.nowUs, kind: 'monitor', text: 'You’re paged.', label: 'paged' });
     placeholdersOf(kernel).isLocked = true;
     const programs = new Map([['/usr/local/bin/incident', incidentCommand(this)]]);
