@@ -99,19 +99,24 @@ function explainNeeds(needs: readonly StateCheck[], view: LabView): string {
   const last = states.pop();
   const others = states.length > 0 ? `${states.join(', ')}, and ` : '';
   const start = `This step starts with ${others}${last}.`;
-  const deleted = needs.map((need) => findDeleted(need, view)).find(Boolean);
+  const deleted = needs
+    .map((need) => findDeleted(need, view, view.programs.slice(-30)))
+    .find(Boolean);
   return deleted
     ? `${start} You deleted \`${deleted}\`, so set the step up again to get it back.`
     : start;
 }
 
-/** The name of the object that the need is about, if the reader has recently deleted it. */
-function findDeleted({ target }: StateCheck, view: LabView): string | undefined {
+/** The name of the object that the check is about, if one of these programs has deleted it. */
+function findDeleted(
+  { target }: StateCheck,
+  view: LabView,
+  programs: readonly ProgramRun[],
+): string | undefined {
   if (target?.kind !== 'object') return undefined;
   const object = parseTarget(target.object);
   if (findObjects(view, object).length > 0) return undefined;
-  return view.programs
-    .slice(-30)
+  return programs
     .flatMap(apiCallsOf)
     .filter((call) => call.method === 'DELETE' && hasSucceeded(call))
     .find(({ name, resource }) => resource === object.resource && name === object.name)?.name;
@@ -139,6 +144,9 @@ function explainNoEffect(check: TaskCheck, progress: Progress, view: LabView): s
     return isAttempt ? 'That isn’t what this task asks for.' : '';
   }
   if (!what || !hasChanged) return '';
+  // Many checks advise deleting a wrong object, which is half of the repair.
+  const deleted = findDeleted(check, view, attempts);
+  if (deleted) return `\`${deleted}\` is deleted. Now create it again.`;
   // An object that exists may still lack what the task asks for.
   return check.holds?.(view) === 'done'
     ? `That didn’t make the change that this task asks for, to ${what}.`

@@ -1,6 +1,7 @@
 /* A beginner's usual slips, recognized from what the latest command line printed. */
 import type { LabView, ProgramRun } from '../../definition/lesson.ts';
 import { apiCallsOf, findObjects, kindOf, parseTarget } from '../kinds/object-target.ts';
+import { EXIT_FIRST, isInSshSession } from '../ssh-session.ts';
 
 interface Line {
   readonly shown: string;
@@ -28,6 +29,7 @@ const ONLY_WARNS = /warning|notice|ignored|no effect|: using /i;
 
 const slips = [
   findTypography,
+  findForgottenExit,
   findUnknownCommand,
   findWrongHost,
   findLabLimit,
@@ -76,6 +78,32 @@ function findTypography({ programs, shown }: Line): string | undefined {
     : undefined;
 }
 
+/** What failed only works on the workstation, or on another node. */
+function findForgottenExit({ programs, view }: Line): string | undefined {
+  const last = programs.findLast(({ code }) => code !== 0);
+  if (last === undefined || !isInSshSession(last, view)) return undefined;
+  const { command, machine, output } = last;
+  if (lacksKubeconfig(last))
+    return `\`kubectl\` isn’t set up on \`${machine}\`. ${EXIT_FIRST}, and try again.`;
+  const role = view.scene.machines.find(({ name }) => name === machine)?.role;
+  if (command.startsWith('etcdctl') && role === 'worker' && output.includes('127.0.0.1:2379')) {
+    return `etcd isn’t on \`${machine}\`. ${EXIT_FIRST}, then \`ssh\` to a host that has it.`;
+  }
+
+  if (!/No such file|does not exist/i.test(output)) return undefined;
+  const names = command.split(/[ =]/).map((word) => word.replace(/^(\.|~|\/root)\//, ''));
+  const isOn = (host: string, name: string): boolean =>
+    view.file?.(host, `/root/${name}`) !== undefined;
+  const file = names.find((name) => isOn('workstation', name) && !isOn(machine, name));
+  return (
+    file && `\`${file}\` is on the workstation, not \`${machine}\`. ${EXIT_FIRST}, and try again.`
+  );
+}
+
+function lacksKubeconfig({ command, output }: ProgramRun): boolean {
+  return command.startsWith('kubectl') && output.includes('localhost:8080');
+}
+
 function findUnknownCommand({ shown }: Line): string | undefined {
   const name = /(\S{1,40}): command not found/.exec(shown)?.[1];
   if (name === undefined) return undefined;
@@ -113,11 +141,8 @@ function findWrongHost({ programs }: Line): string | undefined {
     );
   }
   if (machine !== 'workstation') {
-    if (name !== 'kubectl' || !output.includes('localhost:8080')) return undefined;
-    return (
-      `\`kubectl\` isn’t set up on \`${machine}\`. Run it on the workstation: \`exit\` ends an ` +
-      `\`ssh\` session.`
-    );
+    if (!lacksKubeconfig(last)) return undefined;
+    return `\`kubectl\` isn’t set up on \`${machine}\`. Run it on the workstation, without \`ssh\`.`;
   }
   if (name === 'etcdctl' && output.includes('127.0.0.1:2379')) {
     return 'etcd isn’t on your workstation. Run `etcdctl` on its host, with `ssh`.';

@@ -4,6 +4,7 @@ import type { MachineSnapshot } from '../../../../observers/scene-shape.ts';
 import { matches } from '../../checks/programs.ts';
 import type { LabView, ProgramRun } from '../../definition/lesson.ts';
 import { miss, otherTarget, type Miss, type RunCheck } from '../check.ts';
+import { EXIT_FIRST, isInSshSession } from '../ssh-session.ts';
 import { describeHosts, isAmong, namesOf, type Hosts } from './hosts.ts';
 import { describeTarget, findObjects, parseTarget } from './object-target.ts';
 
@@ -71,6 +72,9 @@ export function findOtherPlace(program: ProgramRun, place: Hosts, view: LabView)
   const host = scene.machines.find(({ name }) => name === machine);
   const isRight = host ? isAmong(host, place) : namesOf(place).includes(machine);
   if (isRight && !isInPod) return undefined;
+  if (isInSshSession(program, view)) {
+    return miss(`That ran ${here}. ${EXIT_FIRST}, then run it on ${describeHosts(place, 'or')}.`);
+  }
   const how = namesOf(place).includes('workstation') ? 'without' : 'with';
   return miss(`That ran ${here}. Run it on ${describeHosts(place, 'or')}, ${how} \`ssh\`.`);
 }
