@@ -172,6 +172,31 @@ test('“Break something” waits for a cluster that’s still recovering', asyn
   await expect(lab.screen).toContainText('Pending');
 });
 
+test('a reload in Your turn doesn’t offer to break something again', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const lab = await openLab(page, `${CONTROL_PLANE}#your-turn-which-component-is-down`);
+  await button(page, 'Break something').click();
+  await expect(lab.machine('cp-1')).toBeHidden({ timeout: 60_000 });
+  // The lab never gets its cluster back, so all that the page has is the record.
+  await page.addInitScript('window.Worker = class { postMessage() {} terminate() {} }');
+  await page.reload();
+  await expect(shown(page).locator('li[aria-current]')).toContainText('Ask for four replicas');
+  await expect(button(page, 'Break something')).toHaveCount(0);
+  await expect(page.locator('html')).toHaveAttribute('data-diagram-hidden');
+});
+
+test('a phone shows all of the API server’s stages above the terminal', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${CONTROL_PLANE}#the-api-server-handles-every-api-request`);
+  await page.locator('.q-frame-open').click();
+  const card = page.locator('.q-page-card');
+  await card.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(card).toContainText('Task 2 of 3', { timeout: 60_000 });
+  await expect(card).toContainText('201 Created');
+  await expect(card.locator('.q-api-stages')).toBeInViewport({ ratio: 1 });
+  await expect(new LabPage(page).screen).toBeInViewport({ ratio: 1 });
+});
+
 test('the HA chapter switches to the cluster that each page needs', async ({ page }) => {
   // With `hasSpareLabs`, the next cluster would be running already: see look-ahead.full.spec.ts.
   const lab = await openLab(page, HA);

@@ -1,7 +1,7 @@
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { announce } from '../../ui/announce.ts';
-import { breakSomething } from './mystery.ts';
+import { breakSomething, canBreak } from './mystery.ts';
 import { progressOf } from './step-progress.ts';
 
 export default function BreakButton({ session, step }: { session: LabSession; step: StepText }) {
@@ -14,6 +14,7 @@ export default function BreakButton({ session, step }: { session: LabSession; st
       <button
         type="button"
         class="q-primary"
+        disabled={!canBreak(session)}
         onClick={() => breakSomething(session, step, onBroken)}
       >
         Break something

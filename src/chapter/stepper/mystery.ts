@@ -3,6 +3,7 @@ import { effect, untracked } from '@preact/signals';
 import type { StepText, Suspect } from '../../../labs/lessons/kit/definition/steps.ts';
 import { holdAll } from '../../../labs/observers/account/facts.ts';
 import { SETTLED } from '../../../labs/observers/account/recovery.ts';
+import { hasActed } from '../../lab/session/has-acted.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { openSheet } from '../../ui/sheet.ts';
 import { progressOf } from './step-progress.ts';
@@ -73,9 +74,34 @@ export function isWaitingToBreak(session: LabSession, step: StepText): boolean {
   return !isPassed && task !== step.tasks?.at(-1);
 }
 
+/**
+ * False until a saved lab is back. One of the suspects may be stopped in it, and the step's setup
+ * would start that one again in plain sight.
+ */
+export function canBreak(session: LabSession): boolean {
+  return isClusterKnown(session) || !hasActed(session);
+}
+
 export function findStopped(session: LabSession, { suspects = [] }: StepText): Suspect[] {
-  return suspects.filter(({ canFail, machine, unit }) => {
-    const host = session.scene.value?.machines.find(({ name }) => name === machine);
-    return canFail && host?.pods.some(({ hasManifest, name }) => name === unit && !hasManifest);
+  return suspects.filter((suspect) => {
+    if (!suspect.canFail) return false;
+    if (!isClusterKnown(session) && wasLeftStopped(session, suspect)) return true;
+    const host = session.scene.value?.machines.find(({ name }) => name === suspect.machine);
+    return host?.pods.some(({ hasManifest, name }) => name === suspect.unit && !hasManifest);
   });
+}
+
+function isClusterKnown({ isLive, scene }: LabSession): boolean {
+  return isLive.value && scene.value !== undefined;
+}
+
+/** Going by the record, which is there long before its replay has ended. */
+function wasLeftStopped({ recordStore }: LabSession, { machine, unit }: Suspect): boolean {
+  const faults = (recordStore?.inputs.value ?? []).flatMap(({ input }) =>
+    input.type === 'fault' ? input.fault : [],
+  );
+  const last = faults.findLast(
+    (fault) => 'unit' in fault && fault.unit === unit && fault.machine === machine,
+  );
+  return last?.kind === 'stop';
 }

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import { words } from '../../../labs/lessons/essentials-control-plane/steps.ts';
-import { breakSomething } from '../../../src/chapter/stepper/mystery.ts';
+import { breakSomething, canBreak, findStopped } from '../../../src/chapter/stepper/mystery.ts';
 import type { LabSession } from '../../../src/lab/session/lab-session.ts';
 
 vi.mock('../../../src/ui/sheet.ts', () => ({ openSheet: () => undefined }));
@@ -46,4 +46,22 @@ test('a command that runs during the setup cancels the fault, and the lab says s
   finishSetup();
   expect(session.fault).not.toHaveBeenCalled();
   expect(session.statusMessage.value).toContain('Nothing is broken yet');
+});
+
+test('until a saved lab is back, its record says what’s stopped, and nothing can be broken', () => {
+  const restore = (...kinds: string[]) => {
+    const inputs = kinds.map((kind) => ({
+      input: { type: 'fault', fault: { kind, machine: 'cp-1', unit: 'kube-scheduler' } },
+    }));
+    const lab = {
+      isLive: signal(false),
+      scene: signal(undefined),
+      recordStore: { inputs: signal(inputs) },
+    };
+    const session = lab as unknown as LabSession;
+    return [findStopped(session, step).map(({ unit }) => unit), canBreak(session)];
+  };
+  expect(restore('stop')).toEqual([['kube-scheduler'], false]);
+  expect(restore('stop', 'start')).toEqual([[], false]);
+  expect(restore()).toEqual([[], true]);
 });
