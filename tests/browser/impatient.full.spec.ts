@@ -108,7 +108,6 @@ sampled(test)(
     await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
     const run = page.getByRole('button', { name: /^Run curl/ });
     await run.click();
-    // A click before the page's scripts have loaded is repeated once they have.
     await expect(page.locator('q-run', { has: run })).toContainText('Sent to the lab');
     await expect(page.locator('.q-input-note')).toContainText('will run when the lab is ready');
     await page.locator('h1').evaluate((title) => getSelection()!.selectAllChildren(title));
@@ -137,6 +136,29 @@ test('Ctrl-C cancels a Run that waits for the lab’s code', async ({ page }) =>
   await expect(page.locator('.q-first-screen textarea')).toHaveValue('\x03');
   download.resolve();
   await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
+});
+
+test('Ctrl-C cancels a Run that was clicked before the page’s last script', async ({ page }) => {
+  await stallLabs(page);
+  const download = Promise.withResolvers<void>();
+  await page.route('**/last.js', async (route) => {
+    await download.promise;
+    await route.fulfill({ contentType: 'text/javascript', body: '' });
+  });
+  await page.route('**/incidents/kubectl-down/', async (route) => {
+    const response = await route.fetch();
+    const body = `${await response.text()}<script type="module" src="/last.js"></script>`;
+    await route.fulfill({ response, body });
+  });
+  await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
+  const run = page.getByRole('button', { name: /^Run curl/ });
+  await run.click();
+  await page.keyboard.press('Control+c');
+  download.resolve();
+  await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
+  await expect(page.locator('.q-input-note')).toHaveCount(0);
+  await run.click();
+  await expect(page.locator('.q-input-note')).toContainText('will run when the lab is ready');
 });
 
 sampled(test)('Ctrl-C cancels Run all while the lab starts', async ({ page }) => {

@@ -2,6 +2,7 @@ import type { Fault } from '../../../labs/host/protocol/protocol.ts';
 import { findAnchor, frame, selectStep } from '../../chapter/frame/frame.ts';
 import type { Run } from './run.ts';
 import { findEarlyField } from '../../lab/first-frame/carry-input.ts';
+import { takeInterruption } from '../../lab/first-frame/interrupt-early-runs.ts';
 import { pageLab } from '../../lab/loader.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import type { LabPane } from '../../lab/session/lab-state.ts';
@@ -73,10 +74,11 @@ function handleRunRequest(
   report({ label: 'Starting the lab…', isBusy: true });
   const field = findEarlyField();
   const typedBefore = field?.value.length;
+  const isInterrupted = takeInterruption(source);
   opening.then(
     (session) => {
       // The first frame's keys reach the lab before this request does, even those typed after it.
-      if (field?.value.includes('\x03', typedBefore))
+      if (isInterrupted || field?.value.includes('\x03', typedBefore))
         return end({ status: 'dropped', reason: 'interrupted', hasStarted: false });
       // Open the lab's sheet if it has a shared link to confirm or a failure to report.
       if (session.invitation.peek() ?? session.failure.peek()) openSheet();

@@ -5,6 +5,7 @@ import { CLEAR_LINE_KEYS } from '../session/terminal/shells.ts';
 import { sequenceOf } from '../terminal/key-sequence.ts';
 import { redirectTyping } from '../terminal/redirect-typing.ts';
 import { findEarlyField, takeCarried, type EarlyField } from './carry-input.ts';
+import { markInterruptedRuns } from './interrupt-early-runs.ts';
 
 function add(field: EarlyField, keys: string): void {
   field.value += keys;
@@ -52,6 +53,7 @@ function keepFocus({ relatedTarget, target }: FocusEvent): void {
 const field = findEarlyField();
 const carried = takeCarried();
 redirectTyping(carried !== undefined);
+markInterruptedRuns();
 if (field) {
   field.addEventListener('keydown', (event) => handleKey(field, event));
   field.addEventListener('input', () => add(field, ''));
