@@ -47,7 +47,7 @@ export interface Deck {
   readonly skipsIntroduction?: boolean;
   /** For a deck with a title screen before its first step. A link to a step skips it. */
   readonly title?: 'shown' | 'skipped';
-  /** Records the step in the URL. Returns false if it opens in another document. */
+  /** Records the step in the URL. Returns false if it needs another cluster's deck. */
   turnTo(step: number): boolean;
 }
 

@@ -22,11 +22,18 @@ function keep(kept: Kept): void {
   }
 }
 
-/** Returns to the place that was kept, if `isHere` accepts it, and keeps each new one. */
-export function keepPlace(presentation: Presentation, isHere: (place: Place) => boolean): void {
+/**
+ * Returns to the place that was kept, if `isHere` accepts it, and keeps each new one.
+ *
+ * @returns a function that stops keeping them
+ */
+export function keepPlace(
+  presentation: Presentation,
+  isHere: (place: Place) => boolean,
+): () => void {
   const { presentedPlace: place } = readKept();
   if (place && isHere(place)) void presentation.resume(place);
-  effect(() => {
+  return effect(() => {
     if (presentation.pending.value === 0) keep({ presentedPlace: presentation.place.value });
   });
 }

@@ -2,6 +2,7 @@
 import type { Signal } from '@preact/signals';
 import { frame, onSelect } from '../chapter/frame/frame.ts';
 import { focusTerminal } from '../chapter/frame/shortcuts.ts';
+import { labSwitch, replaceLab, usesContainer } from '../chapter/stepper/replace-lab.ts';
 import { pageLab } from '../lab/loader.ts';
 import { readChapter } from './chapter-deck.ts';
 import type { Deck } from './deck.ts';
@@ -19,12 +20,27 @@ export interface PresentedLab {
 // oxlint-disable-next-line no-control-regex
 const COLORS = /\x1b\[[\d;]*m/g;
 
-/** `onLeave` is called when the browser's history or a link selects another step. */
+interface Listener {
+  /** The browser's history or a link has selected another step. */
+  readonly onLeave: (step: number) => void;
+  /** The deck's lab has closed. Read another deck once the next one has opened. */
+  readonly onReplace: (opening: Promise<unknown>) => void;
+}
+
 export async function openLab(
   isTerminalOpen: Signal<boolean>,
-  onLeave: (step: number) => void,
+  { onLeave, onReplace }: Listener,
 ): Promise<PresentedLab> {
-  const session = await pageLab.open!();
+  let session = await pageLab.open!();
+  // A reload would end full screen, which only the presenter can start again.
+  labSwitch.inPlace = (page) => {
+    if (usesContainer()) return false;
+    replaceLab(page);
+    // If the presenter comes back to this cluster, its tasks have to be open again.
+    session.recordStore?.startOver();
+    onReplace(pageLab.open!().then((next) => (session = next)));
+    return true;
+  };
   isTerminalOpen.subscribe((isOpen) => isOpen && focusTerminal());
   // The inspector's buttons may run a command.
   document.addEventListener(

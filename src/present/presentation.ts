@@ -40,6 +40,7 @@ export class Presentation {
   #runs = 0;
   /** How many presses of Back are waiting in the queue. */
   #backs = 0;
+  #isClosed = false;
   /** A step is set up while its introduction is read, so only what follows waits for this. */
   #prepared: Promise<void> = Promise.resolve();
 
@@ -103,8 +104,14 @@ export class Presentation {
     });
   }
 
+  /** Call when the deck's lab has closed. Nothing is shown or run after this. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
   /** Call when the room for the text changes. */
   refit(): void {
+    if (this.#isClosed) return;
     const { page, screen, step } = this.place.peek();
     const running = this.running.peek();
     if (running === undefined) return this.#show(step, screen, page);
@@ -125,7 +132,7 @@ export class Presentation {
   #enqueue(act: () => void | Promise<void>): Promise<void> {
     this.pending.value++;
     this.#presses = this.#presses
-      .then(act)
+      .then(() => (this.#isClosed ? undefined : act()))
       .catch((error: unknown) => this.#report(error))
       .finally(() => this.pending.value--);
     return this.#presses;

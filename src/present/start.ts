@@ -25,9 +25,12 @@ const [caption, stage, foot] = ['caption', 'stage', 'foot'].map((name) =>
     Object.assign(document.createElement('div'), { className: `q-present-${name}` }),
   ),
 ) as [HTMLDivElement, HTMLDivElement, HTMLDivElement];
+/** The lab keeps running in its own place, while a figure is shown in this one. */
+const figurePlace = document.createElement('div');
 const isTerminalOpen = signal(false);
 let lab: PresentedLab | undefined;
 let presentation: Presentation | undefined;
+let endPresentation: (() => void) | undefined;
 
 function go(direction: 'forward' | 'back'): void {
   isTerminalOpen.value = false;
@@ -62,32 +65,50 @@ async function openDeck(): Promise<Deck | undefined> {
   if (!labRoot) return (await import('./answer-deck.ts')).readAnswer(stage);
   stage.append(labRoot);
   const { openLab } = await import('./open-lab.ts');
-  lab = await openLab(isTerminalOpen, (step) => void presentation?.open(step));
+  lab = await openLab(isTerminalOpen, {
+    onLeave: (step) => void presentation?.open(step),
+    onReplace(opening) {
+      endPresentation?.();
+      started = opening.then(() => present(lab!.readDeck(figurePlace))).catch(reportFailure);
+    },
+  });
   if (!isChapter) return undefined;
-  // The lab keeps running in its own place, while a figure is shown in this one.
-  const figurePlace = document.createElement('div');
   figurePlace.className = 'q-present-stage is-spare';
   stage.after(figurePlace);
   return lab.readDeck(figurePlace);
+}
+
+function present(deck: Deck): void {
+  const shown = new Presentation(deck, (step, ...screen) => {
+    root.toggleAttribute('data-figure', step.isFigure === true);
+    return layOut(caption, captionOf(step, ...screen));
+  });
+  // A chapter's URL decides which step is open, and which cluster.
+  const stopKeeping = keepPlace(shown, ({ step }) => !isChapter || step === deck.first);
+  // A screen reader then speaks the result once, and not at each new line.
+  shown.running.subscribe((task) => (caption.ariaBusy = String(task !== undefined)));
+  presentation = shown;
+  endPresentation = () => {
+    stopKeeping();
+    shown.close();
+  };
+  drawFoot();
 }
 
 async function start(): Promise<void> {
   const deck = await openDeck();
   await document.fonts.ready;
   if (!deck) return;
-  presentation = new Presentation(deck, (step, ...screen) => {
-    root.toggleAttribute('data-figure', step.isFigure === true);
-    return layOut(caption, captionOf(step, ...screen));
-  });
-  // A chapter's URL decides which step is open, and which cluster.
-  keepPlace(presentation, ({ step }) => !isChapter || step === deck.first);
-  // A screen reader then speaks the result once, and not at each new line.
-  presentation.running.subscribe((task) => (caption.ariaBusy = String(task !== undefined)));
+  present(deck);
   // The code font only loads once a screen uses it.
   document.fonts.addEventListener('loadingdone', fit);
   // A figure's height is known only once its script has drawn it.
   if (!labRoot) new ResizeObserver(fit).observe(caption);
-  drawFoot();
+}
+
+function reportFailure(error: unknown): void {
+  void loading()?.report('The presentation', error);
+  caption.textContent = 'The presentation couldn’t be loaded.';
 }
 
 document.head.appendChild(document.createElement('style')).textContent = styles + stageStyles;
@@ -111,7 +132,4 @@ listenForKeys({
 caption.addEventListener('click', ({ target }) => {
   (target as Element).closest('a')?.setAttribute('target', '_blank');
 });
-const started = start().catch((error: unknown) => {
-  void loading()?.report('The presentation', error);
-  caption.textContent = 'The presentation couldn’t be loaded.';
-});
+let started = start().catch(reportFailure);

@@ -340,3 +340,27 @@ test('Escape closes one thing at a time, and a playground keeps its cluster', as
   await page.reload();
   await expect(pod).toBeVisible({ timeout: 60_000 });
 });
+
+test('a change of cluster stays in full screen, in both directions', async ({ page }) => {
+  const host = (name: string) => diagram(page).locator(`[data-target="host/${name}"]`);
+  const title = caption(page).getByRole('heading').first();
+  await page.goto('/essentials/high-availability/?present#api-servers-share-the-load');
+  await expect(host('cp-3')).toBeVisible({ timeout: 60_000 });
+  await expectIdle(page);
+  const introduction = await caption(page).innerText();
+  await page.getByRole('button', { name: 'Full screen' }).click();
+  await page.waitForFunction(() => document.fullscreenElement);
+
+  await page.keyboard.press('PageUp');
+  await expect(title).toContainText('One node is a single point of failure');
+  await expect(host('cp-1')).toBeVisible({ timeout: 60_000 });
+  await expect(host('cp-3')).toHaveCount(0);
+  expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
+
+  while (!(await forward(page).innerText()).includes('Next step')) await press(page, 'PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(host('cp-3')).toBeVisible({ timeout: 60_000 });
+  await expect(caption(page)).toHaveText(introduction, { useInnerText: true });
+  await expect(page).toHaveURL(/lab=essentials-stacked.*#api-servers-share-the-load$/);
+  expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
+});

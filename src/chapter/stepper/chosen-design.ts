@@ -10,11 +10,14 @@ export function followDesign(): void {
   const [outline, page] = [outlines[at], pages[at]!];
   if (outline === undefined) return;
   const { answers, question } = outline.designs!;
+  // A presentation moves the page's elements elsewhere.
+  const design = page.querySelector('[data-designs]')!;
+  const whose = page.querySelector('[data-whose-design]')!;
   const draw = (): void => {
     const title = answers[frame.steps[at]!.lab!]!;
     const isChosen = title === readAnswers(question).at(-1);
-    page.querySelector('[data-designs]')!.textContent = title;
-    page.querySelector('[data-whose-design]')!.textContent = isChosen ? 'your' : 'this';
+    design.textContent = title;
+    whose.textContent = isChosen ? 'your' : 'this';
   };
   draw();
   withholdVerdict(question, at);
@@ -29,10 +32,11 @@ export function followDesign(): void {
 function withholdVerdict(question: string, proof: number): void {
   const choice = document.querySelector(`[name="${question}"]`)!.closest<HTMLElement>('q-choice')!;
   const verdict = choice.querySelector('.verdict')!;
+  const score = choice.closest('q-quiz')!.querySelector<HTMLElement>('.score')!;
   choice.querySelector('button')!.textContent = 'Choose this design';
   const draw = (): void => {
     const isProven = frame.isRevealed(proof);
-    choice.closest('q-quiz')!.querySelector<HTMLElement>('.score')!.hidden = !isProven;
+    score.hidden = !isProven;
     const chosen = choice.querySelector<HTMLInputElement>(':checked');
     if (chosen === null || verdict.textContent === '') return;
     const { html, kind } = isProven

@@ -3,7 +3,7 @@
  * so turning to that page then replaces the lab in place. Any other change of cluster reloads the
  * document, which is also how a saved lab is restored.
  */
-import { isAddressed, pageLab } from '../../lab/loader.ts';
+import { isAddressed } from '../../lab/loader.ts';
 import { bootAhead, type BootedAhead } from '../../lab/session/boot-ahead.ts';
 import { chooseRun, isSaved } from '../../lab/session/opening/choose-run.ts';
 import { decided } from '../../lab/session/opening/page-opening.ts';
@@ -11,8 +11,8 @@ import { hasRoomForSecondLab } from '../../ui/device.ts';
 import { embedding } from '../../ui/embedding.ts';
 import { isNarrow } from '../../ui/sheet.ts';
 import { frame, onSelect } from '../frame/frame.ts';
-import { labOf, pages, urlOf } from './pages.ts';
-import { stepper } from './stepper.ts';
+import { labOf, pages } from './pages.ts';
+import { labSwitch, replaceLab, usesContainer } from './replace-lab.ts';
 
 const { profiles } = decided.quorateOpening.outline;
 
@@ -36,15 +36,15 @@ export function prepareNextCluster(openLab: string, disconnect: () => void): voi
     document.addEventListener(type, update, { signal: listening.signal });
   update();
 
-  stepper.switchInPlace = (page) => {
+  labSwitch.inPlace = (page) => {
     // Another tab may have saved that lab meanwhile.
     if (!next || next.lab !== labOf(page) || isSaved(next.lab) || usesContainer()) return false;
     listening.abort();
     onSelect.delete(update);
-    stepper.switchInPlace = undefined;
+    labSwitch.inPlace = undefined;
     disconnect();
     next.booted.handOver();
-    replaceLab(root, page);
+    replaceLab(page);
     return true;
   };
 }
@@ -62,18 +62,4 @@ function findPageAhead(openLab: string): HTMLElement | undefined {
   const page = pages[frame.at + 1];
   const lab = page && labOf(page);
   return lab && lab !== openLab && !isSaved(lab) ? page : undefined;
-}
-
-/** Only a reload ends a WebContainer. */
-function usesContainer(): boolean {
-  return Boolean(document.querySelector('.q-container')?.textContent);
-}
-
-function replaceLab(root: HTMLElement, page: HTMLElement): void {
-  pageLab.close!();
-  history.pushState({ isTurned: true }, '', urlOf(page));
-  root.dataset['lesson'] = labOf(page);
-  root.dataset['profile'] = profiles[labOf(page)!];
-  // The lab's element shows a failure.
-  pageLab.open!().catch(() => undefined);
 }

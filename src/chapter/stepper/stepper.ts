@@ -1,7 +1,7 @@
 /*
  * Makes a stepper's pages the steps of the frame. The URL records the current page, and moving to a
  * page that needs a different cluster reloads the document, unless next-cluster.ts has booted that
- * cluster.
+ * cluster, or the chapter is being presented.
  */
 import { withoutArticle } from '../../curriculum/article-path.ts';
 import { carryInput } from '../../lab/first-frame/carry-input.ts';
@@ -21,16 +21,12 @@ import { fitExplanation } from './fit-explanation.ts';
 import { connectStepPrediction } from './step-prediction.ts';
 import { labOf, outlines, pages, root, shownPage, stepOf, urlOf } from './pages.ts';
 import { countSkipped, drawRepeatNote, skip } from './repeat-notes.ts';
+import { labSwitch } from './replace-lab.ts';
 import { foldOf } from './task-fold.ts';
 
 /** Leaves the reader's guess in view above the verdict. */
 const VERDICT_MARGIN_PX = 40;
 const TASK_GAP_PX = 12;
-
-export const stepper: {
-  /** Opens the page's cluster without a reload, if it has been booted: see next-cluster.ts. */
-  switchInPlace?: ((page: HTMLElement) => boolean) | undefined;
-} = {};
 
 let openedLab: string | undefined;
 let openedQuery = '';
@@ -101,7 +97,7 @@ function fillChapter(): void {
 /** Returns true if the page's cluster needs another document, which it then opens. */
 function leaveFor(page: HTMLElement): boolean {
   if (isInOpenedLab(page)) return false;
-  if (!stepper.switchInPlace?.(page)) {
+  if (!labSwitch.inPlace?.(page)) {
     carryInput(urlOf(page));
     location.assign(urlOf(page));
     return true;
