@@ -194,7 +194,7 @@ test('a phone shows all of the API server’s stages above the terminal', async 
   await expect(card).toContainText('Task 2 of 3', { timeout: 60_000 });
   await expect(card).toContainText('201 Created');
   await expect(card.locator('.q-api-stages')).toBeInViewport({ ratio: 1 });
-  await expect(new LabPage(page).screen).toBeInViewport({ ratio: 1 });
+  await expect(new LabPage(page).terminalPanel).toBeInViewport({ ratio: 1 });
 });
 
 test('the HA chapter switches to the cluster that each page needs', async ({ page }) => {

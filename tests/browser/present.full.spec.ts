@@ -352,7 +352,7 @@ test('a change of cluster stays in full screen, in both directions', async ({ pa
   await page.waitForFunction(() => document.fullscreenElement);
 
   await page.keyboard.press('PageUp');
-  await expect(title).toContainText('One node is a single point of failure');
+  await expect(title).toContainText('High availability: stacked or external etcd');
   await expect(host('cp-1')).toBeVisible({ timeout: 60_000 });
   await expect(host('cp-3')).toHaveCount(0);
   expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
