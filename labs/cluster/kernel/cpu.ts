@@ -35,7 +35,7 @@ export const SLOWDOWN = 40;
 export const OPERATION_WORK_MAX = 2_000_000;
 /** The most work that a component can do without waiting. */
 export const SPIN_WORK_MAX = 10 * OPERATION_WORK_MAX;
-/** What one pass of a loop counts towards that. Far more than it takes, so that a spin ends soon. */
+/** What a loop's pass counts towards that: far more than it takes, so that a spin ends soon. */
 const PASS_WORK = 100;
 
 /**

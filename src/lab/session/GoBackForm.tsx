@@ -26,7 +26,7 @@ export default function GoBackForm({ session }: { session: LabSession }) {
         <select ref={select}>
           {actions.toReversed().map(({ index, name }) => (
             <option key={index} value={index}>
-              {`${formatClock(inputs[index]!.atUs)} ${splitCodeSpans(shortenAction(name)).join('')}`}
+              {formatClock(inputs[index]!.atUs)} {splitCodeSpans(shortenAction(name)).join('')}
             </option>
           ))}
         </select>

@@ -230,7 +230,7 @@ export class RecordStore {
     if (this.#head !== undefined && this.#played === undefined) this.#writeHead();
   }
 
-  /** The actions that had begun when the lab stopped. Of several pasted together, only the first. */
+  /** The actions that had begun when the lab stopped. A paste counts as its first line. */
   listPlayed(): Action[] {
     const actions = listActions(this.inputs.value);
     const played = this.#played ?? Infinity;
