@@ -318,6 +318,7 @@ test('opens on request on a phone, with buttons for the keys that a phone lacks'
 sampled(test)('detects an unresponsive worker', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
+  await lab.terminal('workstation').focus();
   await lab.run('echo first');
   await lab.run('echo second');
   await page.workers()[0]?.evaluate(() => {
