@@ -10,7 +10,8 @@ import type { LabDocument } from '../protocol/lab-file.ts';
 import { formatError, readLabBytes } from './read-markdown.ts';
 
 export { legacyHookDecode } from '#encoding';
-export { URL_LENGTH_MAX } from '../protocol/compressed-text.ts';
+export { CHAT_LENGTH_MAX, URL_LENGTH_MAX } from '../protocol/compressed-text.ts';
+export { locateCredentials } from '../protocol/find-credentials.ts';
 export { encodeLabFile } from '../protocol/lab-file-link.ts';
 export * from '../protocol/page-links.ts';
 export { explainWrongLink, findLine, findLostPath } from '../markdown/check-links.ts';

@@ -2,6 +2,8 @@
 
 /** In characters. Chat and mail apps truncate longer URLs. */
 export const URL_LENGTH_MAX = 8_000;
+/** In characters. Some chats split a longer message, and the link with it. */
+export const CHAT_LENGTH_MAX = 2_000;
 
 const BATCH_BYTES = 8_192;
 

@@ -1,9 +1,9 @@
 import { createRef, render, type RefObject } from 'preact';
 import { useState } from 'preact/hooks';
+import { findCredentials } from '../../../labs/host/protocol/find-credentials.ts';
 import CodeText from '../CodeText.tsx';
 import Dialog from '../Dialog.tsx';
 import { formatList } from '../format-list.ts';
-import { findCredentials } from './find-credentials.ts';
 import type { Outgoing, OwnText } from './review-outgoing.ts';
 // Import the CSS inline, or Astro would add it to the stylesheet of every page.
 import styles from './review.css?inline';

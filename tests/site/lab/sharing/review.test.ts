@@ -1,6 +1,10 @@
 /* What the reader is shown before a lab or their progress leaves the browser. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import {
+  findCredentials,
+  locateCredentials,
+} from '../../../../labs/host/protocol/find-credentials.ts';
 import { encodeLabFile } from '../../../../labs/host/protocol/lab-file-link.ts';
 import { asLine } from '../../../../labs/topology/action.ts';
 import type { Input } from '../../../../labs/host/protocol/protocol.ts';
@@ -17,7 +21,6 @@ import { reviewLab } from '../../../../src/lab/sharing/review-lab.ts';
 import { exportFile } from '../../../../src/progress/file/transfer.ts';
 import { openLab } from '../../../../src/storage/open-lab.ts';
 import { onUnsaved, type UnsavedWork } from '../../../../src/storage/stored.ts';
-import { findCredentials } from '../../../../src/ui/review/find-credentials.ts';
 import type { Outgoing } from '../../../../src/ui/review/review-outgoing.ts';
 import { CREDENTIAL_FILES } from '../../../browser/credentials.ts';
 import { useStorage } from '../../progress/samples.ts';
@@ -173,8 +176,10 @@ describe('likely credentials', () => {
     ['{"kind":"List","items":[{"kind":"Secret","stringData":{"a":"b"}}]}', 'a Secret'],
     ['kubectl -n shop create secret generic db --from-literal=a=b\n', 'a Secret'],
     ['k create -n shop secret generic db --from-literal=a=b', 'a Secret'],
+    [`echo ghp_${'a'.repeat(36)}`, 'a token or access key'],
   ])('are found in %j', (text, kind) => {
     expect(findCredentials(text)).toEqual([kind]);
+    expect(locateCredentials(text).map((found) => found.kind)).toEqual([kind]);
   });
 
   it.each([
@@ -186,7 +191,11 @@ describe('likely credentials', () => {
     '- name: DB_PASSWORD\n  valueFrom:\n    secretKeyRef: { name: db, key: password }',
     'automountServiceAccountToken: false',
     'export TOKEN=$(cat token)',
+    'kubeadm join --token <token>',
+    'kubeadm join --token "$TOKEN"',
+    'password: <your password>',
   ])('don’t include %j', (text) => {
     expect(findCredentials(text)).toEqual([]);
+    expect(locateCredentials(text)).toEqual([]);
   });
 });

@@ -1,15 +1,20 @@
-/* Points the reader at likely credentials. It misses some, so it never decides what they see. */
+/*
+ * Finds likely credentials, for the page's review and for `quorate link`. It misses some, so it
+ * never decides what the review shows.
+ */
 
 /** The rest of a name such as `DB_PASSWORD_2`, and the quotes of JSON inside a shell argument. */
 const NAME_END = String.raw`[\w-]{0,40}\\?["']?`;
+/** Stands for a value in instructions, as in `--token <your-token>`. */
+const PLACEHOLDER = String.raw`<[\w -]{1,40}>`;
 /** A value, and not a variable, a nested mapping or a switch. */
-const VALUE = String.raw` *\\?["']?(?!true\b|false\b)[^\s$"'{\\]`;
+const VALUE = String.raw` *\\?["']?(?!true\b|false\b|${PLACEHOLDER})[^\s$"'{\\]`;
 
 /** Matches `NAME=VALUE`, `NAME: VALUE`, `--NAME VALUE` and an entry of a container's `env`. */
 function assignmentsTo(name: string): RegExp[] {
   return [
     new RegExp(`(?:${name})${NAME_END} *[:=]${VALUE}`, 'i'),
-    new RegExp(`--(?:${name}) +[^\\s$-]`, 'i'),
+    new RegExp(`--(?:${name}) +(?!["']?(?:\\$|${PLACEHOLDER}))[^\\s-]`, 'i'),
     new RegExp(`(?:${name})${NAME_END},?\\s{0,80}\\\\?["']?value\\\\?["']? *:${VALUE}`, 'i'),
   ];
 }
@@ -25,6 +30,8 @@ const patternsByKind: Readonly<Record<string, readonly RegExp[]>> = {
     ...assignmentsTo('token|api[_-]?key|access[_-]?key'),
     /\bBearer +[\w.~+/-]{8}/,
     /\beyJ[\w-]{8,200}\.eyJ/,
+    // AWS, GitHub, GitLab and Slack give theirs a prefix.
+    /\b(?:A[KS]IA[A-Z\d]{16}\b|(?:gh[opsu]_|github_pat_|glpat-|xox[abp]-)[\w-]{20})/,
   ],
 };
 
@@ -43,6 +50,38 @@ export function findCredentials(text: string): string[] {
     .map(([kind]) => kind);
   if (SECRET_COMMAND.test(text) || text.split(/^---/m).some(isSecret)) kinds.push('a Secret');
   return kinds;
+}
+
+export interface Credential {
+  /** Counts from 1. */
+  readonly line: number;
+  readonly kind: string;
+}
+
+/** Like `findCredentials`, but says where each one starts. Sorted by line. */
+export function locateCredentials(text: string): Credential[] {
+  const starts = Object.entries(patternsByKind).flatMap(([kind, patterns]) =>
+    patterns.flatMap((pattern) => findStarts(text, pattern)).map((at) => ({ at, kind })),
+  );
+  for (const at of findStarts(text, SECRET_COMMAND)) starts.push({ at, kind: 'a Secret' });
+  let offset = 0;
+  for (const document of text.split(/^(?=---)/m)) {
+    if (isSecret(document)) {
+      starts.push({ at: offset + document.search(SECRET_KIND), kind: 'a Secret' });
+    }
+    offset += document.length;
+  }
+
+  const found = new Map<string, Credential>();
+  for (const { at, kind } of starts.toSorted((a, b) => a.at - b.at)) {
+    const line = text.slice(0, at).split(/\r\n?|\n/).length;
+    found.set(`${line} ${kind}`, { line, kind });
+  }
+  return [...found.values()];
+}
+
+function findStarts(text: string, pattern: RegExp): number[] {
+  return [...text.matchAll(new RegExp(pattern, `${pattern.flags}g`))].map(({ index }) => index);
 }
 
 function isSecret(document: string): boolean {

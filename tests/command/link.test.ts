@@ -1,0 +1,50 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { makeLink } from '../../command/link.mjs';
+import * as reader from '../../labs/host/node/reader.ts';
+import { decodeLabFileLink } from '../../labs/host/protocol/lab-file-link.ts';
+import { CREDENTIAL_FILES } from '../browser/credentials.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-link-'));
+const file = join(folder, 'a.md');
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => void vi.restoreAllMocks());
+
+function link(text: string, includesCredentials = false): Promise<string> {
+  writeFileSync(file, text);
+  return makeLink(file, 'https://learn.example/', reader, undefined, { includesCredentials });
+}
+
+const blocks = Object.values(CREDENTIAL_FILES).map((text) => `\`\`\`text\n${text}\`\`\`\n`);
+const withCredentials = `# Ours\n\n${blocks.join('\n')}`;
+
+test.each(['\n', '\r\n'])('refuses credentials by line, without quoting them (%j)', async (end) => {
+  const message = await link(withCredentials.replaceAll('\n', end)).catch(String);
+  expect(message.replaceAll(file, 'a.md').split('\n')).toEqual([
+    'Error: a.md:8: This looks like a kubeconfig’s client key.',
+    'a.md:12: This looks like a private key.',
+    'a.md:20: This looks like a password.',
+    expect.stringContaining('No link was made'),
+    expect.stringContaining('--include-credentials'),
+  ]);
+});
+
+test('includes credentials when it’s told to', async () => {
+  const [, data] = (await link(withCredentials, true)).split('#md=');
+  expect(await decodeLabFileLink(data!)).toMatchObject({ text: withCredentials });
+});
+
+test.each(readdirSync('command/templates'))('the template %s has no credentials', (name) => {
+  expect(reader.locateCredentials(readFileSync(`command/templates/${name}`, 'utf8'))).toEqual([]);
+});
+
+test('suggests the file as well if a chat may split the link', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  await link('# Short');
+  expect(warn).not.toHaveBeenCalled();
+  const noise = Buffer.from(crypto.getRandomValues(new Uint8Array(2_000))).toString('hex');
+  expect((await link(`# Long\n\n${noise}`)).length).toBeGreaterThan(2_000);
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`Send ${file} too`));
+});
