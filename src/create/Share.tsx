@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { URL_LENGTH_MAX } from '../../labs/host/protocol/compressed-text.ts';
+import { CHAT_LENGTH_MAX, URL_LENGTH_MAX } from '../../labs/host/protocol/compressed-text.ts';
 import type { LabDocument } from '../../labs/host/protocol/lab-file.ts';
 import { routeOf } from '../../labs/host/protocol/page-links.ts';
 import Copied from '../ui/Copied.tsx';
@@ -46,6 +46,15 @@ export default function Share({ lab, name }: Props) {
           Open it in a new tab
         </a>
       </Snippet>
+      {link.length > CHAT_LENGTH_MAX && (
+        <>
+          <p>
+            This link has {link.length.toLocaleString('en')} characters, so a chat may split it.
+            Send the file too, which your colleague drops on this page.
+          </p>
+          <DownloadButton lab={lab} name={name} />
+        </>
+      )}
       <Snippet label="Markdown link" text={formatTextLink(title, link)} />
       {lab.isLab && (
         <>
@@ -140,7 +149,6 @@ function DiagramButtons({
 }
 
 function TooLong({ lab, length, name }: Props & { length: number }) {
-  const save = (): void => download(new File([lab.source.text], `${name}.md`));
   return (
     <>
       <p class="q-create-warning" role="alert">
@@ -156,11 +164,17 @@ function TooLong({ lab, length, name }: Props & { length: number }) {
           <code>quorate export --labs DIR</code>.
         </li>
       </ul>
-      <p>
-        <button type="button" onClick={save}>
-          Download {name}.md
-        </button>
-      </p>
+      <DownloadButton lab={lab} name={name} />
     </>
+  );
+}
+
+function DownloadButton({ lab, name }: Props) {
+  return (
+    <p>
+      <button type="button" onClick={() => download(new File([lab.source.text], `${name}.md`))}>
+        Download {name}.md
+      </button>
+    </p>
   );
 }

@@ -14,6 +14,7 @@ import { LabSession } from './session/lab-session.ts';
 import { Relay } from './session/relay.ts';
 import { chooseRun } from './session/opening/choose-run.ts';
 import { confirmOwnLab } from './sharing/own-lab-offer.ts';
+import { pageFiles } from './sharing/page-files.ts';
 import { problemFromUrl } from './session/page/problem-url.ts';
 import { reportUnsavedLab } from './sharing/report-unsaved-lab.ts';
 import { reloadOnHashChange } from './session/page/step-url.ts';
@@ -55,6 +56,7 @@ export function mountLab(
   followVisibility(session);
   onProgress(() => session.followProgress());
   relay.isHeld.subscribe((isHeld) => session.hold('move', isHeld));
+  if (file) pageFiles.set(words.id, file);
   reportUnsavedLab(session);
   loadTerms(session);
   if (link === undefined) session.open();

@@ -388,6 +388,7 @@ async function useSharing(lab: ContainerPage): Promise<void> {
   await answerReview(lab.page, 'Copy the link');
   await expect.poll(() => readClipboard(lab)).toContain('#lab=');
   const buffer = Buffer.from(await readClipboard(lab));
+  if (buffer.length > 2_000) await button(lab, /^Download it as a file/).click();
   await lab.lab
     .getByLabel('Open a file')
     .setInputFiles({ name: 'leases.lab.txt', mimeType: 'text/plain', buffer });

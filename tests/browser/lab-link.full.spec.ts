@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { readLink, readMark } from '../../src/lab/session/records/lab-link.ts';
 import type { Sample } from '../host/records/sample-files.ts';
 import { findViolations } from './accessibility.ts';
 import { CREDENTIAL_FILES } from './credentials.ts';
@@ -129,6 +130,46 @@ test('the reader sees their credentials before they go out, and can delete them'
   await button('Delete for good').click();
   expect(await readStorage()).not.toContain('hunter2');
   await expect(other.lab.getByText('There are no previous runs.')).toBeVisible();
+});
+
+test('erased text is scrubbed, and the rest can be left out', async ({ context, page }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const lab = new LabPage(page);
+  const button = (name: RegExp) => lab.lab.getByRole('button', { name });
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText());
+  const unpack = async (link: string) => JSON.stringify(await readLink('quorum', readMark(link)!));
+  const noise = Buffer.from(crypto.getRandomValues(new Uint8Array(1_500))).toString('hex');
+  await lab.open();
+  await lab.terminal('workstation').focus();
+  await page.keyboard.insertText('hunter2');
+  await page.keyboard.press('Control+u');
+  await lab.run('echo first');
+  await page.keyboard.insertText(`export PASSWORD=${noise}`);
+  await lab.run('');
+
+  await lab.openMore();
+  await button(/^Copy a link/).click();
+  await expect(reviewOf(page)).toContainText('you erased is left out', { timeout: 60_000 });
+  await expect(reviewOf(page)).not.toContainText('hunter2');
+  await answerReview(page, 'Copy the link');
+  const download = page.waitForEvent('download');
+  await button(/^Download it as a file/).click();
+  const link = await readClipboard();
+  expect(readFileSync(await (await download).path(), 'utf8').trim()).toBe(link);
+  expect(await unpack(link)).toContain(noise);
+  expect(await unpack(link)).not.toContain('hunter2');
+
+  await button(/^Copy the code/).click();
+  await reviewOf(page)
+    .getByRole('button', { name: /^Share from before/ })
+    .click({ timeout: 60_000 });
+  await expect(reviewOf(page).locator('pre')).toHaveText('echo first');
+  await answerReview(page, 'Copy the code');
+  await expect.poll(readClipboard).toContain('<iframe');
+  const embedded = await unpack(/src="([^"]+)/.exec(await readClipboard())![1]!);
+  expect(embedded).toContain('echo first');
+  expect(embedded).not.toMatch(/hunter2|PASSWORD/);
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain('hunter2');
 });
 
 test('a link’s failures are shown under its button, and only while they hold', async ({ page }) => {

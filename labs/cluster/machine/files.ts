@@ -65,6 +65,8 @@ interface Node {
 export class FileSystem {
   /** For observers: called just before a file or directory is written, moved or removed. */
   beforeChange?: (path: string, movedTo?: string) => void;
+  /** For observers: called with each file that `read` returns. */
+  onRead?: (path: string, text: string) => void;
   readonly #disk: Disk;
   readonly #storedInLab: () => number;
   readonly #clock: Pick<Kernel, 'wallUs'>;
@@ -106,7 +108,9 @@ export class FileSystem {
 
   read(name: string): string | undefined {
     const path = this.#follow(name);
-    return this.isFile(path) ? this.#disk.read(path) : undefined;
+    const text = this.isFile(path) ? this.#disk.read(path) : undefined;
+    if (text !== undefined) this.onRead?.(path, text);
+    return text;
   }
 
   /** Replaces a file's content, creating the file if needed. */

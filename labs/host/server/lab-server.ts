@@ -1,6 +1,7 @@
 import type { HostTask } from '../../cluster/kernel/index.ts';
 import { LabFileError } from '../../markdown/markdown-lab.ts';
-import { downloaded, DownloadError, runWithImports, supplyModule } from '../modules/index.ts';
+import { findLab } from '../find-lab.ts';
+import { DownloadError, runWithImports, supplyModule } from '../modules/index.ts';
 import type { HostClock } from './pacer.ts';
 import type { Parts } from '../parts.ts';
 import {
@@ -14,7 +15,7 @@ import { onTeamPage } from '../steps/team-page.ts';
 import { ReplayExtensions } from './replay-extensions.ts';
 import { RestoreProgress } from './restore.ts';
 import { RunningLab } from './running-lab.ts';
-import { Session, type Lab } from '../session.ts';
+import { Session } from '../session.ts';
 import { StateFeed } from '../reporter/state-feed.ts';
 
 /**
@@ -70,7 +71,7 @@ export class LabServer {
   async #open(asked: OpenRequest): Promise<void> {
     this.close();
     const { modules } = this.#parts;
-    const lesson = onTeamPage(await this.#findLab(asked), asked.markedSteps);
+    const lesson = onTeamPage(await findLab(asked, this.#parts), asked.markedSteps);
     const { profile: name } = lesson.topology;
     const toolbox = this.#parts.toolbox(name);
     const observer = this.#parts.observer?.(name);
@@ -119,21 +120,6 @@ export class LabServer {
     running.start(speed ?? 1);
     this.#running = running;
     this.#drainQueue();
-  }
-
-  async #findLab({ file, lesson: id }: OpenRequest): Promise<Lab> {
-    if (file) {
-      const { compileLab } = await downloaded('Markdown labs', import('../markdown/index.ts'));
-      return compileLab(file);
-    }
-    const { labs } = this.#parts;
-    const lab =
-      labs.find(({ words }) => words.id === id) ??
-      this.#parts.findPlayground?.(id) ??
-      (await this.#parts.loadLesson?.(id));
-    if (lab) return lab;
-    const known = labs.map(({ words }) => words.id).join(', ');
-    throw new Error(`There is no lab named '${id}'. Labs: ${known}.`);
   }
 
   /** Runs a task synchronously unless it needs a module. */

@@ -13,18 +13,19 @@ import type { DemoRequest } from '../protocol/demo.ts';
 import type { PrefetchRequest } from '../protocol/downloads.ts';
 import type { TestReply, TestRequest } from '../protocol/lab-file.ts';
 import type { LabReply, LabRequest } from '../protocol/protocol.ts';
+import type { ScrubReply, ScrubRequest } from '../protocol/scrub.ts';
 
 /** Delays the prefetch, so that it doesn't slow down a command that was typed during boot. */
 const PREFETCH_AFTER_MS = 3_000;
 
-type WorkerRequest = LabRequest | TestRequest | DemoRequest | PrefetchRequest;
+type WorkerRequest = LabRequest | TestRequest | DemoRequest | PrefetchRequest | ScrubRequest;
 
 /**
  * The subset of the worker scope used here. The project compiles with DOM types, not worker types.
  */
 interface WorkerScope {
   readonly name: string;
-  postMessage(reply: LabReply | TestReply): void;
+  postMessage(reply: LabReply | TestReply | ScrubReply): void;
   onmessage: ((event: { readonly data: WorkerRequest }) => void) | null;
 }
 
@@ -41,6 +42,12 @@ export function serveInWorker(parts: Parts, onDemo?: (request: DemoRequest) => v
     if (data.type === 'demo') return onDemo?.(data);
     if (data.type === 'prefetch')
       return void setTimeout(() => void prefetchModules(parts.modules), PREFETCH_AFTER_MS);
+    if (data.type === 'scrub') {
+      return void import('../scrub/index.ts').then(
+        async ({ answerScrub }) => scope.postMessage(await answerScrub(data, parts)),
+        (error: unknown) => scope.postMessage({ type: 'scrub-crashed', message: String(error) }),
+      );
+    }
     if (data.type !== 'test') return server.receive(data);
     downloaded('the test runner', import('../markdown/test-in-worker.ts')).then(
       ({ testInWorker }) => testInWorker(data.file, parts, (reply) => scope.postMessage(reply)),

@@ -19,9 +19,15 @@ export default function EmbedCode({ session }: { session: LabSession }) {
   const copy = async (start: EmbedStart): Promise<void> => {
     chosen.value = start;
     outcome.value = undefined;
-    const code = formatIframe(start.url, `Lab: ${session.words.title}`);
-    const labels = { what: 'embed code', action: 'Copy the code' };
-    if (await reviewLab(session.words, start.inputs, labels)) {
+    const { words } = session;
+    const reviewed = await reviewLab({
+      words,
+      page: start.url,
+      runs: start.record ? [start.record] : [],
+      labelsOf: () => ({ what: 'embed code', action: 'Copy the code' }),
+    });
+    if (reviewed) {
+      const code = formatIframe(reviewed[0]?.link ?? start.url, `Lab: ${words.title}`);
       outcome.value = { code, isCopied: await copyText(code) };
     } else {
       chosen.value = undefined;

@@ -1,8 +1,9 @@
 /*
- * Lists what the reader supplied in a record. A record keeps every version of a file and every key,
- * so this includes what they overwrote, erased or never entered.
+ * Lists what the reader supplied in a record. That includes whatever they overwrote, erased or never
+ * entered, unless it has been masked.
  */
 import type { Input, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
+import { KEY_MASK, LETTER_MASK, maskFile } from '../../../labs/host/protocol/scrub.ts';
 import { codeSpan } from '../../ui/code-span.ts';
 import type { OwnText } from '../../ui/review/review-outgoing.ts';
 import { TypedLine } from '../session/records/typed-line.ts';
@@ -10,6 +11,7 @@ import { TypedLine } from '../session/records/typed-line.ts';
 /** Escape sequences, such as arrow keys and paste markers, and other keys that add no text. */
 // oxlint-disable-next-line no-control-regex
 const CONTROL_KEYS = /\x1b(?:\[[\d;]{0,12}|O)[A-Za-z~]|\p{Cc}/gu;
+const MASKS = new RegExp(`[${KEY_MASK}${LETTER_MASK}]`, 'g');
 
 interface Line {
   /** The index of the input that ended it. Lines that were pasted together share one. */
@@ -38,6 +40,7 @@ function listFiles(inputs: readonly RecordedInput[]): OwnText[] {
   const versionsByFile = new Map<string, Set<string>>();
   for (const { input } of inputs) {
     if (input.type !== 'write-file') continue;
+    if (input.text !== '' && input.text === maskFile(input.text)) continue;
     const file = `${codeSpan(input.path)} on ${input.machine}`;
     versionsByFile.set(file, (versionsByFile.get(file) ?? new Set<string>()).add(input.text));
   }
@@ -65,7 +68,7 @@ function listLinesByTerminal(inputs: readonly RecordedInput[]): Map<string, Line
 /** It judges the keys and not the edited line, which lacks whatever was erased. */
 function formatOwnLines(lines: readonly Line[], courseLines: ReadonlySet<string>): string {
   const isOwn = ({ keys }: Line): boolean => {
-    const typed = keys.replace(CONTROL_KEYS, '').trim();
+    const typed = textOf(keys).trim();
     return typed !== '' && !courseLines.has(typed);
   };
   // A pasted manifest stays whole, even if the course has some of its lines too.
@@ -74,15 +77,20 @@ function formatOwnLines(lines: readonly Line[], courseLines: ReadonlySet<string>
   const shown: string[] = [];
   for (const { at, keys } of lines) {
     const [edited = ''] = editor.type(`${keys}\r`);
-    if (ownInputs.has(at)) shown.push(formatLine(keys.replace(CONTROL_KEYS, ''), edited));
+    if (ownInputs.has(at)) shown.push(formatLine(textOf(keys), edited.replace(MASKS, '')));
   }
   return shown.join('\n').trim();
+}
+
+function textOf(keys: string): string {
+  return keys.replace(CONTROL_KEYS, '').replace(MASKS, '');
 }
 
 function formatLine(typed: string, edited: string): string {
   // `TypedLine` trims a line, and marks each Tab completion.
   if (edited === typed.trim()) return typed;
-  if (edited.replaceAll('…', '').includes(typed.trim())) return edited;
+  // Erased spaces may be left between masks.
+  if (edited.replaceAll(/[… ]/g, '').includes(typed.replaceAll(' ', ''))) return edited;
   return `${edited}\n    (all keys, including erased ones: ${typed})`;
 }
 

@@ -1,6 +1,5 @@
 import { branchesOf } from '../session/records/branches.ts';
 import { pageUrl } from '../../ui/embedding.ts';
-import { writeLink } from '../session/records/lab-link.ts';
 import type { LabSession } from '../session/lab-session.ts';
 import type { LabRecord } from '../session/records/record-format.ts';
 import { recordNotes } from '../session/records/record-notes.ts';
@@ -13,6 +12,8 @@ const ADVICE =
   'To load a lab file, click More (⋯) in the lab, then “Open a file”. In a chapter or' +
   ' playground, “Make this my lab” then keeps it.';
 
+type Labels = Pick<Outgoing, 'action' | 'what'>;
+
 const AS_FILE = { what: 'file', action: 'Download the file' };
 const AS_FILES = { what: 'files', action: 'Download the files' };
 const AS_LINK = { what: 'link', action: 'Continue' };
@@ -21,20 +22,27 @@ const AS_LINK = { what: 'link', action: 'Continue' };
 export function reportUnsavedLab({ recordStore, words }: LabSession): void {
   if (recordStore === undefined) return;
   const branches = branchesOf(recordStore);
-  const toFile = async (record: LabRecord, suffix: string): Promise<File> => {
-    const link = await writeLink(pageUrl(), words.id, record);
-    const name = `${words.id.replaceAll('/', '-')}${suffix}.lab.txt`;
-    return new File([`${link}\n`], name, { type: 'text/plain' });
-  };
-  const review = async (runs: readonly LabRecord[], labels: Omit<Outgoing, 'texts'>) => {
+  const toFiles = async (
+    runs: readonly LabRecord[],
+    labels: Labels,
+    suffixOf: (at: number) => string,
+  ): Promise<File[] | undefined> => {
     const loaded = await load('The preview of what you share', import('./review-lab.ts'));
-    const inputs = runs.flatMap((run) => run.inputs);
-    return loaded !== undefined && loaded.reviewLab(words, inputs, labels);
+    const reviewed = await loaded?.reviewLab({
+      words,
+      page: pageUrl(),
+      runs,
+      isBackup: true,
+      labelsOf: () => labels,
+    });
+    return reviewed?.map(({ link }, at) => {
+      const name = `${words.id.replaceAll('/', '-')}${suffixOf(at)}.lab.txt`;
+      return new File([`${link}\n`], name, { type: 'text/plain' });
+    });
   };
-  const getLab = async (labels: Omit<Outgoing, 'texts'>): Promise<File[] | undefined> => {
+  const getLab = async (labels: Labels): Promise<File[] | undefined> => {
     const { record } = recordStore;
-    if (record === undefined) return [];
-    return (await review([record], labels)) ? [await toFile(record, '')] : undefined;
+    return record === undefined ? [] : toFiles([record], labels, () => '');
   };
   const listUsedInputs = () =>
     recordStore.inputs.value.filter(({ input }) => input.type !== 'resize');
@@ -53,11 +61,7 @@ export function reportUnsavedLab({ recordStore, words }: LabSession): void {
   const previousRuns: UnsavedWork = {
     label: 'Download previous runs',
     advice: ADVICE,
-    async getFiles() {
-      const runs = branches.all.value;
-      if (!(await review(runs, AS_FILES))) return undefined;
-      return Promise.all(runs.map((run, at) => toFile(run, `-previous-${at + 1}`)));
-    },
+    getFiles: () => toFiles(branches.all.value, AS_FILES, (at) => `-previous-${at + 1}`),
     getRevision: () => (branches.isSaved ? undefined : branches.all.value),
     retry: () => branches.save(),
   };

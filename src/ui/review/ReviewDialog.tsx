@@ -1,10 +1,10 @@
 import { createRef, render, type RefObject } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { findCredentials } from '../../../labs/host/protocol/find-credentials.ts';
 import CodeText from '../CodeText.tsx';
 import Dialog from '../Dialog.tsx';
 import { formatList } from '../format-list.ts';
-import type { Outgoing, OwnText } from './review-outgoing.ts';
+import type { Endings, Outgoing, OwnText } from './review-outgoing.ts';
 // Import the CSS inline, or Astro would add it to the stylesheet of every page.
 import styles from './review.css?inline';
 
@@ -57,13 +57,34 @@ interface Props {
   onAnswer: (isAgreed: boolean) => void;
 }
 
-function ReviewDialog({ dialogRef, onAnswer, outgoing: { action, texts, what } }: Props) {
-  const entries = listEntries(texts);
+/** What's shown, and a function that replaces it once the latest version is ready. */
+function useVersion(first: Outgoing) {
+  const [outgoing, setOutgoing] = useState(first);
+  const [isReady, setReady] = useState(first.ready === undefined);
+  const awaited = useRef<Promise<Outgoing>>();
+  const replace = async (next: Promise<Outgoing>): Promise<void> => {
+    awaited.current = next;
+    setReady(false);
+    const version = await next;
+    if (awaited.current !== next) return;
+    setOutgoing(version);
+    setReady(true);
+  };
+  useEffect(() => void (first.ready && replace(first.ready)), []);
+  return { isReady, outgoing, replace };
+}
+
+function ReviewDialog({ dialogRef, onAnswer, outgoing: first }: Props) {
+  const { isReady, outgoing, replace } = useVersion(first);
+  const { action, endings, note, texts, what } = outgoing;
+  const entries = useMemo(() => listEntries(texts), [texts]);
   const agree = ({ detail }: MouseEvent): void => {
     // The dialog may have opened under the pointer, between the two halves of a double click.
-    if (detail < 2) onAnswer(true);
+    if (detail > 1) return;
+    outgoing.onAgree?.();
+    onAnswer(true);
   };
-  const suspects = entries.filter(({ credentials }) => credentials.length > 0);
+  const choose = (ending: number | undefined): void => void replace(endings!.choose(ending));
   return (
     <Dialog
       dialogRef={dialogRef}
@@ -83,32 +104,85 @@ function ReviewDialog({ dialogRef, onAnswer, outgoing: { action, texts, what } }
         tabIndex={0}
         autofocus
       >
-        <p>Anyone who gets the {what} can read all of this.</p>
-        {suspects.length > 0 && (
-          <div class="q-outgoing-credentials">
-            <strong>These look like credentials. There may be others.</strong>
-            <ul>
-              {suspects.map(({ credentials, title }, at) => (
-                <li key={at}>
-                  <CodeText text={title} />: {formatList(credentials)}
-                </li>
-              ))}
-            </ul>
-          </div>
-        )}
+        <p role="status">{note}</p>
+        {entries.length > 0 && <p>Anyone who gets the {what} can read all of this.</p>}
+        <Credentials entries={entries} endings={endings} onChoose={choose} />
         {entries.map((entry, at) => (
-          <TextFold key={at} entry={entry} />
+          <TextFold key={`${at} ${entry.title}`} entry={entry} />
         ))}
       </div>
       <div class="q-outgoing-buttons">
+        {endings && <EndingField endings={endings} onChoose={choose} />}
         <button type="button" class="button" onClick={() => onAnswer(false)}>
           Cancel
         </button>
-        <button type="button" class="button primary" onClick={agree}>
+        <button type="button" class="button primary" disabled={!isReady} onClick={agree}>
           {action}
         </button>
       </div>
     </Dialog>
+  );
+}
+
+interface ChoiceProps {
+  onChoose: (ending: number | undefined) => void;
+}
+
+function Credentials({
+  endings,
+  entries,
+  onChoose,
+}: ChoiceProps & { entries: readonly Entry[]; endings: Endings | undefined }) {
+  const suspects = entries.filter(({ credentials }) => credentials.length > 0);
+  if (suspects.length === 0) return null;
+  const ending = endings?.beforeCredentials;
+  const leaveOut = ({ currentTarget }: MouseEvent): void => {
+    // The button is about to go.
+    (currentTarget as Element).closest<HTMLElement>('.q-outgoing-texts')!.focus();
+    onChoose(ending);
+  };
+  return (
+    <div class="q-outgoing-credentials">
+      <strong>These look like credentials. There may be others.</strong>
+      <ul>
+        {suspects.map(({ credentials, title }, at) => (
+          <li key={at}>
+            <CodeText text={title} />: {formatList(credentials)}
+          </li>
+        ))}
+      </ul>
+      {ending !== undefined && ending < (endings?.chosen ?? Infinity) && (
+        <button type="button" class="button" onClick={leaveOut}>
+          Share from before the first one
+        </button>
+      )}
+    </div>
+  );
+}
+
+function EndingField({ endings: { chosen, names }, onChoose }: ChoiceProps & { endings: Endings }) {
+  // It follows the reader at once, though the version that they chose takes a moment.
+  const [shown, setShown] = useState(chosen);
+  useEffect(() => setShown(chosen), [chosen]);
+  const choose = (value: string): void => {
+    const ending = value === '' ? undefined : Number(value);
+    setShown(ending);
+    onChoose(ending);
+  };
+  return (
+    <label class="q-outgoing-ending">
+      Share
+      <select value={shown ?? ''} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+        <option value="">the lab as it is now</option>
+        {names
+          .map((name, at) => (
+            <option key={at} value={at} translate={false}>
+              from before {name}
+            </option>
+          ))
+          .toReversed()}
+      </select>
+    </label>
   );
 }
 

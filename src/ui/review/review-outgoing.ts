@@ -25,6 +25,23 @@ export interface Outgoing {
   /** The label of the button that sends it, such as "Copy the link". */
   readonly action: string;
   readonly texts: readonly OwnText[];
+  /** Shown above the texts. */
+  readonly note?: string | undefined;
+  /** Set while it's being prepared. The reader can agree only to what this resolves to. */
+  readonly ready?: Promise<Outgoing>;
+  readonly endings?: Endings | undefined;
+  /** Says which version the reader agreed to, if there are several. */
+  readonly onAgree?: () => void;
+}
+
+/** The points at which a history can be cut short. */
+export interface Endings {
+  /** The first thing that each leaves out, oldest first. */
+  readonly names: readonly string[];
+  /** Undefined if nothing is left out. */
+  readonly chosen: number | undefined;
+  readonly beforeCredentials: number | undefined;
+  readonly choose: (ending: number | undefined) => Promise<Outgoing>;
 }
 
 /** One text for all of the commands, or none if there aren't any. */
@@ -40,7 +57,10 @@ export function asOwnCommands(title: string, commands: readonly { text: string }
  * send it without waiting for anything else.
  */
 export async function reviewOutgoing(outgoing: Outgoing): Promise<boolean> {
-  if (outgoing.texts.length === 0) return true;
+  if (outgoing.texts.length === 0 && outgoing.ready === undefined) {
+    outgoing.onAgree?.();
+    return true;
+  }
   void failureNotice?.then((close) => close());
   const dialog = await import('./ReviewDialog.tsx')
     .finally(loading()?.expect(PREVIEW))

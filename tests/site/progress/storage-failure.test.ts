@@ -25,13 +25,19 @@ import {
 } from '../../../src/storage/stored.ts';
 import { exportProgress } from '../../../src/progress/file/progress-store.ts';
 import { saveSteps } from '../../../src/progress/save-steps.ts';
+import type { Outgoing } from '../../../src/ui/review/review-outgoing.ts';
 import { Storage } from '../lab/timeline/storage.ts';
 import { result, useStorage } from './samples.ts';
 import { warnUnsaved } from '../../../src/progress/file/warn-unsaved.ts';
 
 const showStorageNotice = vi.hoisted(() => vi.fn<(work?: UnsavedWork) => void>());
 vi.mock('../../../src/progress/file/storage-notice.ts', () => ({ showStorageNotice }));
-vi.mock('../../../src/ui/review/ReviewDialog.tsx', () => ({ showReview: async () => true }));
+vi.mock('../../../src/ui/review/ReviewDialog.tsx', () => ({
+  async showReview({ onAgree }: Outgoing) {
+    onAgree?.();
+    return true;
+  },
+}));
 
 let storage: Storage;
 beforeEach(() => {

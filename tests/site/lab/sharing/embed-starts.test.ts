@@ -21,7 +21,10 @@ async function offer(step: string, command?: string) {
     invitation: { value: undefined },
     recordStore: { record },
   } as unknown as LabSession);
-  return { urls: starts.map(({ url }) => url), warning };
+  return {
+    urls: starts.map(({ record: run, url }) => (run ? [url, run.inputs.length] : url)),
+    warning,
+  };
 }
 
 test('an untouched lab is embedded from the beginning', async () => {
@@ -29,7 +32,7 @@ test('an untouched lab is embedded from the beginning', async () => {
 });
 
 test('the cluster comes first, then the step', async () => {
-  const urls = [expect.stringContaining(`${page}#lab=`), `${page}#step-second`, page];
+  const urls = [[page, 1], `${page}#step-second`, page];
   expect(await offer('second', 'ls')).toEqual({ urls, warning: '' });
 });
 
@@ -45,6 +48,6 @@ test('a lab from a Markdown link keeps its file along with the step', async () =
   document.documentElement.dataset['labLink'] = 'https://learn.example/lab/#md=DATA';
   const [url] = (await offer('second')).urls;
   expect(url).toContain('/lab/?embed=lab#md=DATA&');
-  vi.stubGlobal('location', new URL(url!));
+  vi.stubGlobal('location', new URL(url as string));
   expect(stepFromUrl()).toBe('second');
 });

@@ -8,6 +8,7 @@ import {
 import { encodeLabFile } from '../../../../labs/host/protocol/lab-file-link.ts';
 import { asLine } from '../../../../labs/topology/action.ts';
 import type { Input } from '../../../../labs/host/protocol/protocol.ts';
+import { KEY_MASK, maskFile, type ScrubReply } from '../../../../labs/host/protocol/scrub.ts';
 import { words } from '../../../../labs/lessons/quorum/steps.ts';
 import { LabSession } from '../../../../src/lab/session/lab-session.ts';
 import { branchesOf } from '../../../../src/lab/session/records/branches.ts';
@@ -15,6 +16,7 @@ import {
   RECORD_FORMAT,
   type LabRecord,
 } from '../../../../src/lab/session/records/record-format.ts';
+import { readLink, readMark } from '../../../../src/lab/session/records/lab-link.ts';
 import { listOwnTexts } from '../../../../src/lab/sharing/own-texts.ts';
 import { reportUnsavedLab } from '../../../../src/lab/sharing/report-unsaved-lab.ts';
 import { reviewLab } from '../../../../src/lab/sharing/review-lab.ts';
@@ -28,6 +30,8 @@ import { useStorage } from '../../progress/samples.ts';
 const showReview = vi.hoisted(() => vi.fn<(outgoing: Outgoing) => Promise<boolean>>());
 const download = vi.hoisted(() => vi.fn());
 vi.mock('../../../../src/ui/review/ReviewDialog.tsx', () => ({ showReview }));
+const scrubInWorker = vi.hoisted(() => vi.fn<() => Promise<ScrubReply>>());
+vi.mock('../../../../src/lab/sharing/erased/scrub-in-worker.ts', () => ({ scrubInWorker }));
 vi.mock('../../../../src/ui/download.ts', () => ({ download }));
 
 const machine = 'workstation';
@@ -40,6 +44,15 @@ const LINK = { what: 'link', action: 'Copy the link' };
 function record(inputs: readonly Input[]): LabRecord {
   const head = { build: 'b', stamp: '', count: inputs.length, endUs: 9, passed: [] };
   return { head: { ...head, format: RECORD_FORMAT }, inputs: recorded(inputs) };
+}
+
+function review(inputs: readonly Input[], options: { isBackup?: true } = {}) {
+  const page = 'https://learn.example/quorum/';
+  return reviewLab({ words, page, runs: [record(inputs)], labelsOf: () => LINK, ...options });
+}
+
+async function isSent(inputs: readonly Input[]): Promise<boolean> {
+  return (await review(inputs)) !== undefined;
 }
 
 let dataset: Record<string, string>;
@@ -62,20 +75,20 @@ describe('the review', () => {
       typeof line === 'string' ? typed(`${line}\r`) : { type: 'fault', fault: line },
     );
     inputs.push(typed('\x05\x15kubectl get nodes\r'), typed('\x1b[A\r'), typed('\x03'));
-    expect(await reviewLab(words, recorded(inputs), LINK)).toBe(true);
+    expect(await isSent(inputs)).toBe(true);
     expect(showReview).not.toHaveBeenCalled();
   });
 
   it('is asked for by any other command, even if it looks harmless', async () => {
-    expect(await reviewLab(words, recorded([typed('echo hunter2\r')]), LINK)).toBe(false);
+    expect(await isSent([typed('echo hunter2\r')])).toBe(false);
     expect(listShown()).toEqual(['echo hunter2']);
   });
 
   it('shows a Markdown lab’s file, unless the site publishes it', async () => {
     dataset['labFile'] = await encodeLabFile({ name: 'a', text: '# Mine' });
-    expect(await reviewLab(words, [], LINK)).toBe(true);
+    expect(await isSent([])).toBe(true);
     dataset['labLink'] = 'https://learn.example/lab/#md=';
-    expect(await reviewLab(words, [], LINK)).toBe(false);
+    expect(await isSent([])).toBe(false);
     expect(listShown()).toEqual(['# Mine']);
   });
 
@@ -107,6 +120,52 @@ describe('the review', () => {
     expect(list(request, { type: 'http-word', id: 1, data: 'hunter2' })).toEqual([
       expect.stringMatching(/^POST \/a\nauthorization: Bearer abc\n\{\}[^]*hunter2/),
     ]);
+  });
+});
+
+describe('the link that goes out', () => {
+  /** Agrees to the prepared version, or to the one that `choose` makes of it. */
+  async function share(
+    inputs: readonly Input[],
+    choose: (ready: Outgoing) => Outgoing | Promise<Outgoing> = (ready) => ready,
+    options: { isBackup?: true } = {},
+  ) {
+    let shown: Outgoing | undefined;
+    showReview.mockImplementation(async (outgoing) => {
+      shown = await choose((await outgoing.ready) ?? outgoing);
+      shown.onAgree!();
+      return true;
+    });
+    const [reviewed] = (await review(inputs, options))!;
+    const sent = (await readLink(words.id, readMark(reviewed!.link)!)) as LabRecord;
+    return { ...shown!, sent: sent.inputs.map(({ input }) => input) };
+  }
+  const erased = [typed('ls\r'), typed('abc\x03'), saved('old'), saved('new')];
+
+  it('holds the copy that the replay checked, and the review shows no masks', async () => {
+    const masked = erased
+      .with(1, typed(`${KEY_MASK.repeat(3)}\x03`))
+      .with(2, saved(maskFile('old')));
+    scrubInWorker.mockResolvedValue({ type: 'scrubbed', inputs: recorded(masked), kept: [] });
+    const { note, sent, texts } = await share(erased);
+    expect(sent).toEqual(masked);
+    expect(texts.map(({ text }) => text)).toEqual(['new', 'ls']);
+    expect(note).toContain('is left out');
+  });
+
+  it('ends before the erased text if the replay fails, unless it’s a backup', async () => {
+    scrubInWorker.mockResolvedValue({ type: 'scrub-crashed', message: '' });
+    expect((await share(erased)).sent).toEqual([typed('ls\r')]);
+    const backup = await share(erased, undefined, { isBackup: true });
+    expect(backup).toMatchObject({ sent: erased, note: expect.stringContaining('still in it') });
+  });
+
+  it('can end before the first likely credential', async () => {
+    const inputs = [typed('ls\r'), saved('a'), typed('export PASSWORD=a\r'), typed('pwd\r')];
+    const { sent } = await share(inputs, ({ endings }) =>
+      endings!.choose(endings!.beforeCredentials),
+    );
+    expect(sent).toEqual(inputs.slice(0, 2));
   });
 });
 
@@ -153,12 +212,12 @@ describe('nothing goes out after Cancel', () => {
   });
 });
 
-it('has a review in every file that writes a lab’s link', () => {
+it('writes a lab’s link only through the review', () => {
   const writers = readdirSync('src', { encoding: 'utf8', recursive: true }).filter((path) => {
     const code = /\.(?:tsx?|astro)$/.test(path) ? readFileSync(`src/${path}`, 'utf8') : '';
-    return /(?<!function )\bwriteLink\(/.test(code) && !code.includes('reviewLab(');
+    return /(?<!function )\bwriteLink\(/.test(code) && path !== 'lab/sharing/review-lab.ts';
   });
-  // A demo's run has only its own switches, and EmbedCode.tsx reviews the start that it copies.
+  // A demo's run has only its own switches, and embed-starts.ts only measures a link.
   expect(writers.toSorted()).toEqual(['demos/playground-link.ts', 'lab/sharing/embed-starts.ts']);
 });
 
