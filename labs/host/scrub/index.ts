@@ -3,8 +3,8 @@
  * effect. The page proposes that text (src/lab/sharing/erased/), and replays decide.
  *
  * Text is masked, not cut out, so the copy has the same inputs at the same times and needs no
- * format of its own. Over ssh, each key is a packet, and a missing one would change all that follows.
- * So the copy still shows how long the erased text was.
+ * format of its own. Over ssh, each key is a packet, and a missing one would change all that
+ * follows. So the copy still shows how long the erased text was.
  *
  * A copy is returned only if its own replay matched the original's: see outcome.ts.
  */
@@ -30,7 +30,8 @@ export async function scrubRecord(request: ScrubRequest, parts: Parts): Promise<
   const original = await replayOutcome(request, parts);
   const unread = erasures.filter(({ masks }) => !original.readSaves.has(masks[0]!.at));
 
-  // Usually the first replay settles it. Otherwise, the group is split until the culprits are alone.
+  // Usually the first replay settles it. Otherwise, the group is split until the culprits are
+  // alone.
   const groups = unread.length > 0 ? [unread] : [];
   let masked: Erasure[] = [];
   let inputs = replay.record;

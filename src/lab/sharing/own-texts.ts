@@ -1,6 +1,6 @@
 /*
- * Lists what the reader supplied in a record. That includes whatever they overwrote, erased or never
- * entered, unless it has been masked.
+ * Lists what the reader supplied in a record. That includes whatever they overwrote, erased or
+ * never entered, unless it has been masked.
  */
 import type { Input, RecordedInput } from '../../../labs/host/protocol/protocol.ts';
 import { KEY_MASK, LETTER_MASK, maskFile } from '../../../labs/host/protocol/scrub.ts';

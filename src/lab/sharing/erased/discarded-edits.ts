@@ -1,4 +1,7 @@
-/* Finds the text of edits that the reader left without saving. Each is a guess for a replay to check. */
+/*
+ * Finds the text of edits that the reader left without saving. Each is a guess for a replay to
+ * check.
+ */
 import type { Erasure } from '../../../../labs/host/protocol/scrub.ts';
 import { maskKeys, type Key } from './keys.ts';
 

@@ -1,6 +1,6 @@
 /*
- * Proposes the text in a record that the reader erased. It's quick, so a lab without any is shared at
- * once. Whether the text had an effect is for replays to say: see labs/host/scrub/.
+ * Proposes the text in a record that the reader erased. It's quick, so a lab without any is shared
+ * at once. Whether the text had an effect is for replays to say: see labs/host/scrub/.
  */
 import type { WriteFileInput } from '../../../../labs/host/protocol/files.ts';
 import type { RecordedInput } from '../../../../labs/host/protocol/protocol.ts';

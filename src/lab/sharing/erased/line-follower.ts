@@ -1,9 +1,9 @@
 /*
- * Follows one terminal's keys through the shell's line editor, or through the terminal's own editing
- * while a program runs, and finds those that never reached an entered line.
+ * Follows one terminal's keys through the shell's line editor, or through the terminal's own
+ * editing while a program runs, and finds those that never reached an entered line.
  *
- * Only the lab knows what a completion added, or whether a program took each key as it came. So this
- * may be wrong, and a replay checks it.
+ * Only the lab knows what a completion added, or whether a program took each key as it came. So
+ * this may be wrong, and a replay checks it.
  */
 import { KEY_MASK, LETTER_MASK, type Erasure } from '../../../../labs/host/protocol/scrub.ts';
 import { isUnfinished } from '../make-lab/shell-text.ts';
@@ -195,7 +195,9 @@ export class LineFollower {
     this.#endLine();
   }
 
-  /** Ctrl-C also drops the earlier lines of a command that isn't complete, as after a lone quote. */
+  /**
+   * Ctrl-C also drops the earlier lines of a command that isn't complete, as after a lone quote.
+   */
   #cancel(): void {
     const texts = this.#entered.map(joinKeys);
     const first = texts.findIndex(

@@ -10,7 +10,9 @@ export interface ScrubbedLab {
   readonly file: MarkdownLab | undefined;
 }
 
-/** Runs the replays in a worker of their own. Once `signal` aborts, it ends them and never settles. */
+/**
+ * Runs the replays in a worker of their own. Once `signal` aborts, it ends them and never settles.
+ */
 export function scrubInWorker(
   { file, words }: ScrubbedLab,
   { head, inputs }: LabRecord,
