@@ -61,7 +61,7 @@ interface Props {
 function useVersion(first: Outgoing) {
   const [outgoing, setOutgoing] = useState(first);
   const [isReady, setReady] = useState(first.ready === undefined);
-  const awaited = useRef<Promise<Outgoing>>();
+  const awaited = useRef<Promise<Outgoing> | undefined>(undefined);
   const replace = async (next: Promise<Outgoing>): Promise<void> => {
     awaited.current = next;
     setReady(false);
