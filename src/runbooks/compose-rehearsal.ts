@@ -42,6 +42,7 @@ const FOLDER = 'content/practice/rehearsals';
 const DIAGNOSES = ['check-etcd-health', 'init-timeout'];
 const FRONTMATTER = /^title: '?(.*?)'?\ndescription: (.*)/m;
 const INCLUDE = /^<!-- include ([\w-]+)#([\w.-]+)(.*) -->$/gm;
+const FIELD_WITH_HELP = /^<!-- field .+\n\n(?:.+\n)+\n/m;
 const PARTIAL = /^<!-- partial ([\w-]+) -->$/gm;
 
 /** The hosts that a block's title stands for, by the first match. `node` is the include's. */
@@ -77,11 +78,22 @@ function readFolder(folder: string): Rehearsal[] {
 }
 
 const readRehearsal = oncePerBuild((path: string): Rehearsal => {
-  const { runbooks, text } = composeLab(readFileSync(path, 'utf8'));
-  const [, title = '', description = ''] = FRONTMATTER.exec(text) ?? [];
+  const { runbooks, text: steps } = composeLab(readFileSync(path, 'utf8'));
+  const [, title = '', description = ''] = FRONTMATTER.exec(steps) ?? [];
   const name = basename(path, '.md');
+  const text = runbooks[0] === undefined ? steps : steps + formatEnding(runbooks[0]);
   return { name, title, description, text, runbooks, isStatusHidden: DIAGNOSES.includes(name) };
 });
+
+function formatEnding(slug: string): string {
+  return `
+## After the rehearsal
+
+That was the last step. On a real cluster, follow [the runbook itself](/${slug}/), which fills
+in your own values and says [how to go back](/${slug}/#how-to-go-back). To practice something
+else, pick [another rehearsal](/rehearse/).
+`;
+}
 
 export function composeLab(outline: string): Pick<Rehearsal, 'runbooks' | 'text'> {
   /** What the includes have filled in so far, by runbook. */
@@ -107,10 +119,15 @@ export function composeLab(outline: string): Pick<Rehearsal, 'runbooks' | 'text'
 /** A lab has its own headings. Steps keep their numbers, to match the page. */
 function formatSteps({ sections, slug }: Runbook, range: string): string {
   return selectSections(sections, range)
-    .map((section) => formatLabel(section) + section.text)
+    .map((section) => formatLabel(section) + formatText(section))
     .join('')
     .replaceAll('](#', `](/${slug}/#`)
     .trim();
+}
+
+/** A lab's heading names the node, so it leaves out a part's field for that. */
+function formatText({ isStep, text }: Section): string {
+  return isStep ? text : text.replace(FIELD_WITH_HELP, '');
 }
 
 function formatLabel({ anchor, heading, isStep }: Section): string {

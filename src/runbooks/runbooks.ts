@@ -35,6 +35,8 @@ interface Frontmatter {
   readonly title: string;
   readonly symptom: string;
   readonly rehearsal?: string;
+  /** If it has no rehearsal, that of a runbook with the same main steps. */
+  readonly similarRehearsal?: string;
   readonly tags?: readonly string[];
   /** Other hosts for its shared blocks, by the title that they have in `partials/`. */
   readonly titles?: Readonly<Record<string, string>>;

@@ -76,7 +76,9 @@ test('a run survives a reload, and its victim doesn’t reach the next one', asy
   expect(await readClipboard(page)).toContain('The failed host (cp-3)\n\n```sh\nFAILED=cp-3\n');
 
   await page.goto('/reference/runbooks/back-up/stacked/');
-  await field(page, 'PEERS').fill(PEERS);
+  await expect(field(page, 'PEERS')).toHaveValue('');
+  await page.getByRole('button', { name: /^Use the list .*: cp-1 \(10\.0\.0\.21\), cp-2/ }).click();
+  await expect(field(page, 'PEERS')).toHaveValue(PEERS.replaceAll(',', '\n'));
   await page.goto(REPLACE);
   await expect(field(page, 'FAILED')).toHaveAccessibleDescription(/^This was cleared when you/);
   await expect(field(page, 'PEERS')).toHaveValue(PEERS);
@@ -91,6 +93,60 @@ test('a run survives a reload, and its victim doesn’t reach the next one', asy
   await page.getByRole('button', { name: 'Undo' }).click();
   expect(await readStorage(page)).toContain('back-up');
   await expect(field(page, 'PEERS')).toHaveValue(PEERS);
+});
+
+test('after Back, no block names a host from the victim that was cleared', async ({ page }) => {
+  await page.goto(REPLACE);
+  const title = block(page, 'etcdctl member promote').locator('.title');
+  await field(page, 'PEERS').fill(PEERS);
+  await field(page, 'FAILED').fill('cp-3');
+  await page.goto('/reference/runbooks/restore/stacked/');
+  await expect(page.getByRole('link', { name: 'rehearse its main steps' })).toBeVisible();
+  await page.goBack();
+  await expect(field(page, 'PEERS')).toHaveValue(PEERS);
+  await expect(title).toHaveText('One healthy control-plane node');
+
+  // Playwright turns the back/forward cache off, so this is the event that it would send.
+  await field(page, 'FAILED').fill('cp-3');
+  await expect(title).toContainText('(cp-1 or cp-2)');
+  await page.evaluate(() =>
+    dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true })),
+  );
+  await expect(field(page, 'FAILED')).toHaveValue('');
+  await expect(title).toHaveText('One healthy control-plane node');
+});
+
+test('each node of an upgrade has its own name and ticks', async ({ page }) => {
+  await page.goto('/reference/kubeadm-runbooks/upgrade/');
+  const worker = page.getByLabel('The worker that you’re upgrading now');
+  const drain = page.locator('.expressive-code figure', { hasText: 'kubectl drain' }).last();
+  const tick = page.getByRole('checkbox', { name: /Drain the worker/ });
+  const press = (name: string): Promise<void> => page.getByRole('button', { name }).click();
+  await page.getByLabel('whose kubelet you’re upgrading now').fill('cp-3');
+  await expect(drain).toContainText('Enter NODE first.');
+  await tick.click();
+  await expect(tick).not.toBeChecked();
+  await expect(worker).toBeFocused();
+
+  await worker.fill('wroker-1');
+  await tick.check();
+  await worker.fill('worker-1');
+  await expect(tick).not.toBeChecked();
+  await press('move its checkmarks to worker-1');
+  await expect(tick).toBeChecked();
+  await press('Mark worker-1 as done');
+  await press('Start the next worker');
+  await expect(worker).toBeFocused();
+  await expect(drain.locator('.copy button')).toBeHidden();
+
+  await page.keyboard.type('worker-2');
+  await page.goto('/reference/kubeadm-runbooks/');
+  await page.goBack();
+  await expect(page.locator('.outline')).toContainText('worker-1: done worker-2: not started');
+  await expect(tick).not.toBeChecked();
+  expect(await copy(page, drain)).toMatch(/^NODE=worker-2\n/);
+  await press('worker-1: done');
+  await expect(tick).toBeChecked();
 });
 
 test('a join command is copied, but never stored, printed or exported', async ({ page }) => {

@@ -2,19 +2,26 @@
 import { setText } from '../../ui/translation/original-text.ts';
 import { fields, type Entries } from '../values/fields.ts';
 import { fillBlock, fillLines, listLacking, quoteValues, type Line } from '../values/fill.ts';
-import { nameHosts, type TitledBlock } from '../values/name-hosts.ts';
+import { nameHosts, type Surroundings } from '../values/name-hosts.ts';
+
+export interface Block {
+  /** Its section's. */
+  readonly anchor: string;
+  readonly title: string;
+  readonly code: string;
+}
 
 export class BlockView {
+  readonly block: Block;
   readonly #figure: HTMLElement;
-  readonly #block: TitledBlock;
   readonly #highlighted: readonly Element[];
   readonly #notice = document.createElement('button');
   #lacking: readonly string[] = [];
   #shown = '';
 
-  constructor(figure: HTMLElement, block: TitledBlock, goToField: (variable: string) => void) {
+  constructor(figure: HTMLElement, block: Block, goToField: (variable: string) => void) {
     this.#figure = figure;
-    this.#block = block;
+    this.block = block;
     this.#highlighted = [...figure.querySelectorAll('.ec-line')];
     this.#notice.type = 'button';
     this.#notice.className = 'q-lacking';
@@ -28,13 +35,13 @@ export class BlockView {
     return this.#lacking;
   }
 
-  show(entries: Entries, isStacked: boolean): void {
+  show(entries: Entries, surroundings: Surroundings): void {
     const figure = this.#figure;
-    const { code } = this.#block;
+    const { code, title } = this.block;
     const words = quoteValues(entries.values);
     this.#lacking = listLacking(code, entries);
     const [lacking] = this.#lacking;
-    setText(figure.querySelector('.title')!, nameHosts(this.#block, entries.values, isStacked));
+    setText(figure.querySelector('.title')!, nameHosts(title, entries.values, surroundings));
 
     const filled = fillBlock(code, words);
     if (filled !== this.#shown) {

@@ -1,33 +1,42 @@
 import { load } from '../../ui/loading/report.ts';
 import { setText } from '../../ui/translation/original-text.ts';
+import { fields } from '../values/fields.ts';
 import { hasCredential } from './stored-run.ts';
 
-const FORGOTTEN =
-  'This was cleared when you left the page. If this is another run, clear your checkmarks too.';
+const NOT_STORED = 'This looks like a token or a key, so it isn’t stored. A reload will clear it.';
 const ROWS_MIN = 3;
 const ROWS_MAX = 12;
 
-/** One field on the page. Several may show the same variable. */
+export interface Place {
+  /** Its section's. */
+  readonly anchor: string;
+  /** Where the run keeps its text. */
+  readonly key: string;
+}
+
+/** One field on the page. Several may show the same text. */
 export class FieldView {
   readonly variable: string;
+  readonly place: Place;
   readonly element: HTMLElement;
   readonly #input: HTMLInputElement | HTMLTextAreaElement;
   #error = '';
 
-  constructor(element: HTMLElement, onInput: (variable: string, text: string) => void) {
+  constructor(element: HTMLElement, place: Place, onInput: (text: string) => void) {
     const input = element.querySelector<HTMLInputElement | HTMLTextAreaElement>('input, textarea')!;
     this.element = element;
+    this.place = place;
     this.variable = element.dataset['field']!;
     this.#input = input;
     input.disabled = false;
-    input.addEventListener('input', () => onInput(this.variable, this.#read()));
+    input.addEventListener('input', () => onInput(this.#read()));
     input.addEventListener('change', () => {
       if (this.#error !== '') void speak(this.#error);
     });
   }
 
-  /** @param isForgotten whether it had a value until the reader left the page */
-  show(text = '', error = '', isForgotten = false): void {
+  /** @param notice why it's empty */
+  show(text = '', error = '', notice = ''): void {
     const input = this.#input;
     if (input instanceof HTMLTextAreaElement) {
       input.rows = Math.min(ROWS_MAX, Math.max(ROWS_MIN, text.split('\n').length));
@@ -36,8 +45,16 @@ export class FieldView {
     else if (input.value !== text) input.value = text;
     this.#error = error;
     input.setAttribute('aria-invalid', String(error !== ''));
-    this.element.classList.toggle('has-credential', hasCredential(text));
-    setText(this.element.querySelector('.q-field-error')!, isForgotten ? FORGOTTEN : error);
+    const isCredential = hasCredential(text);
+    this.element.classList.toggle('has-credential', isCredential);
+    const isDropped = isCredential && fields[this.variable]!.lifetime !== 'secret';
+    const message = error || (isDropped ? NOT_STORED : notice);
+    setText(this.element.querySelector('.q-field-error')!, message);
+  }
+
+  /** Puts an element after the paragraph that says where the value comes from. */
+  addBelow(element: HTMLElement): void {
+    this.element.nextElementSibling!.after(element);
   }
 
   focus(): void {

@@ -2,19 +2,27 @@
  * A runbook's page while an operator follows it. It owns the run, which is the fields' texts and
  * the ticks, and draws the fields, the blocks and the outline from it.
  */
-import { linkTo } from '../../link-to.ts';
-import { copyText } from '../../ui/copy-text.ts';
-import { download } from '../../ui/download.ts';
-import { formatList } from '../../ui/format-list.ts';
+import { load } from '../../ui/loading/report.ts';
 import { setText } from '../../ui/translation/original-text.ts';
-import { fields, readEntries } from '../values/fields.ts';
-import { BLOCK } from '../values/fill.ts';
+import { BLOCK, FIELD } from '../values/fill.ts';
 import { BlockView } from './block-view.ts';
-import { addCopyButtons } from './copy-commands.ts';
 import { FieldView } from './field-view.ts';
-import { formatMarkdown } from './format-markdown.ts';
 import type { PageData } from './page-data.ts';
-import { EMPTY_RUN, readRun, removeRuns, writeRun, type Run } from './stored-run.ts';
+import {
+  EMPTY_RUN,
+  enter,
+  entriesAt,
+  findRepeat,
+  isTicked,
+  setTick,
+  surroundingsOf,
+  type Run,
+} from './run.ts';
+import { readRun, removeRuns, resumeRun, writeRun, type Arrival } from './stored-run.ts';
+
+const FORGOTTEN =
+  'This was cleared when you left the page. If this is another run, clear your checkmarks too.';
+const NAME_FIRST = 'Enter the name first. Each host has its own checkmarks.';
 
 export class RunbookPage {
   readonly #page: PageData;
@@ -22,43 +30,79 @@ export class RunbookPage {
   readonly #fields: readonly FieldView[];
   readonly #blocks: readonly BlockView[];
   readonly #ticks = new Map<string, HTMLInputElement>();
+  #shortcuts: readonly { show: (run: Run) => void }[] = [];
   #run = EMPTY_RUN;
-  /** The variables that an earlier visit had, and that weren't carried over. */
-  #forgotten = new Set<string>();
+  #isSaved = true;
+  /** What to say below an empty field, by its key. */
+  #notices = new Map<string, string>();
   /** Brings back what the Clear button removed, until the next change. */
   #undo: (() => void) | undefined;
 
   constructor(toolbar: HTMLElement) {
     this.#toolbar = toolbar;
     this.#page = JSON.parse(toolbar.querySelector('script')!.textContent) as PageData;
-    this.#fields = [...document.querySelectorAll<HTMLElement>('[data-field]')].map(
-      (element) => new FieldView(element, (variable, text) => this.#enter(variable, text)),
-    );
+    this.#fields = this.#findFields();
     this.#blocks = this.#findBlocks();
   }
 
   start(): void {
     for (const { anchor, isStep } of this.#page.sections) if (isStep) this.#addTick(anchor);
-    this.#onPress('copy', () => void this.#copy());
     this.#onPress('clear', () => this.#clear());
     this.#onPress('undo', () => this.#undo!());
-    addCopyButtons();
 
-    const [navigation] = performance.getEntriesByType(
-      'navigation',
-    ) as PerformanceNavigationTiming[];
-    const isReload = navigation?.type === 'reload';
-    const run = readRun(this.#page.slug, isReload);
-    this.#run = !isReload && isFinished(run) ? { ...run, done: [] } : run;
-    const earlier = Object.keys(readRun(this.#page.slug, true).texts);
-    this.#forgotten = new Set(earlier.filter((variable) => !(variable in run.texts)));
+    this.#resume(findArrival());
+    // A page from the back/forward cache has its old values, which another page may have cleared.
+    addEventListener('pageshow', ({ persisted }) => {
+      if (persisted) this.#resume('history');
+    });
+    void this.#addShortcuts();
+  }
+
+  #resume(arrival: Arrival): void {
+    const earlier = this.#isSaved ? readRun(this.#page) : this.#run;
+    const run = resumeRun(this.#page, earlier, arrival);
+    const forgotten = Object.keys(earlier.texts).filter((key) => !(key in run.texts));
+    this.#notices = new Map(forgotten.map((key) => [key, FORGOTTEN]));
     // Storing it again drops an earlier run's victims, which the next reload would bring back.
-    this.#change(this.#run);
+    this.#change(run);
+  }
+
+  /** The fields, ticks and blocks are right without these, so the page doesn't wait for them. */
+  async #addShortcuts(): Promise<void> {
+    const module = await load('Part of this runbook’s controls', import('./shortcuts.ts'));
+    if (module === undefined) return;
+    this.#shortcuts = module.addShortcuts(this.#page, this.#fields, (run) => this.#change(run));
+    for (const view of this.#shortcuts) view.show(this.#run);
+    this.#onPress('copy', () => {
+      const lacking = this.#blocks.flatMap((block) => block.lacking);
+      void module.copyProcedure(this.#page, this.#run, lacking).then((result) => this.#say(result));
+    });
+  }
+
+  #findFields(): FieldView[] {
+    const places = this.#page.sections.flatMap(({ anchor, text }) => {
+      const repeat = findRepeat(this.#page, anchor);
+      return [...text.matchAll(FIELD)].map(([, variable = '']) => ({
+        anchor,
+        key: repeat?.variable === variable ? repeat.key : variable,
+      }));
+    });
+    return [...document.querySelectorAll<HTMLElement>('[data-field]')].map((element, at) => {
+      const place = places[at]!;
+      return new FieldView(element, place, (text) =>
+        this.#change(enter(this.#run, place.key, text)),
+      );
+    });
   }
 
   #findBlocks(): BlockView[] {
-    const sources = this.#page.sections.flatMap(({ heading, text }) =>
-      [...text.matchAll(BLOCK)].map(([, title = '', code = '']) => ({ heading, title, code })),
+    const sources = this.#page.sections.flatMap(({ anchor, heading, text }) =>
+      [...text.matchAll(BLOCK)].map(([, title = '', code = '']) => ({
+        anchor,
+        heading,
+        title,
+        code,
+      })),
     );
     return [...document.querySelectorAll('pre[data-language="sh"]')].map((pre, at) => {
       const block = sources[at]!;
@@ -69,10 +113,10 @@ export class RunbookPage {
     });
   }
 
-  #goTo(variable: string, block: HTMLElement): void {
+  #goTo(variable: string, from: HTMLElement): void {
     const views = this.#fields.filter((view) => view.variable === variable);
     const isAbove = ({ element }: FieldView): boolean =>
-      Boolean(element.compareDocumentPosition(block) & Node.DOCUMENT_POSITION_FOLLOWING);
+      Boolean(element.compareDocumentPosition(from) & Node.DOCUMENT_POSITION_FOLLOWING);
     (views.findLast(isAbove) ?? views[0]!).focus();
   }
 
@@ -83,8 +127,12 @@ export class RunbookPage {
     tick.autocomplete = 'off';
     tick.setAttribute('aria-labelledby', anchor);
     tick.addEventListener('change', () => {
-      const others = this.#run.done.filter((done) => done !== anchor);
-      this.#change({ ...this.#run, done: tick.checked ? [...others, anchor] : others });
+      const run = setTick(this.#page, this.#run, anchor, tick.checked);
+      if (run !== undefined) return this.#change(run);
+      const { key } = findRepeat(this.#page, anchor)!;
+      this.#notices.set(key, NAME_FIRST);
+      this.#change(this.#run);
+      this.#fields.find(({ place }) => place.key === key)!.focus();
     });
     document.getElementById(anchor)!.parentElement!.append(tick);
     this.#ticks.set(anchor, tick);
@@ -100,19 +148,11 @@ export class RunbookPage {
     return this.#toolbar.querySelector(`[data-do="${action}"]`)!;
   }
 
-  #enter(variable: string, text: string): void {
-    this.#forgotten.delete(variable);
-    const others = Object.entries(this.#run.texts).filter(
-      ([name]) => fields[name]!.confirms !== variable,
-    );
-    this.#change({ ...this.#run, texts: { ...Object.fromEntries(others), [variable]: text } });
-  }
-
   #clear(): void {
     if (this.#undo !== undefined) return;
     const run = this.#run;
     const restoreRuns = removeRuns();
-    this.#forgotten.clear();
+    this.#notices.clear();
     this.#change(EMPTY_RUN);
     this.#undo = () => {
       restoreRuns();
@@ -127,28 +167,27 @@ export class RunbookPage {
     this.#undo = undefined;
     if (document.activeElement === this.#button('undo')) this.#button('clear').focus();
     this.#button('undo').hidden = true;
-    const entries = readEntries(run.texts);
-    for (const view of this.#fields) {
-      const { variable } = view;
-      view.show(run.texts[variable], entries.errors[variable], this.#forgotten.has(variable));
-    }
-    for (const view of this.#blocks) view.show(entries, this.#page.isStacked);
-    for (const [anchor, tick] of this.#ticks) tick.checked = run.done.includes(anchor);
-
-    for (const link of listOutline()) link.classList.toggle('is-done', isDone(link, run));
-    const isSaved = writeRun(this.#page.slug, run, isFinished(run));
-    this.#say(isSaved ? '' : 'This browser blocks storage, so a reload will clear the page.');
+    this.#isSaved = writeRun(this.#page, run);
+    this.#say(this.#isSaved ? '' : 'This browser blocks storage, so a reload will clear the page.');
+    this.#draw(run);
   }
 
-  async #copy(): Promise<void> {
-    const { done, texts } = this.#run;
-    const site = `${location.origin}${linkTo('/')}`.slice(0, -1);
-    const markdown = formatMarkdown(this.#page, { values: readEntries(texts).values, done, site });
-    const lacking = new Set(this.#blocks.flatMap((block) => block.lacking));
-    const gaps = lacking.size > 0 ? ` It lacks ${formatList([...lacking])}.` : '';
-    if (await copyText(markdown)) return this.#say(`Copied the procedure.${gaps}`);
-    download(new File([markdown], 'runbook.md', { type: 'text/markdown' }));
-    this.#say('This browser blocks the clipboard, so the procedure was downloaded instead.');
+  #draw(run: Run): void {
+    const page = this.#page;
+    for (const view of this.#fields) {
+      const { anchor, key } = view.place;
+      if (run.texts[key]) this.#notices.delete(key);
+      const error = entriesAt(page, run, anchor).errors[view.variable];
+      view.show(run.texts[key], error, this.#notices.get(key));
+    }
+    const surroundings = surroundingsOf(page, run);
+    for (const view of this.#blocks)
+      view.show(entriesAt(page, run, view.block.anchor), surroundings);
+    for (const [anchor, tick] of this.#ticks) tick.checked = isTicked(page, run, anchor);
+    for (const link of document.querySelectorAll<HTMLAnchorElement>('.outline a')) {
+      link.classList.toggle('is-done', this.#ticks.get(link.hash.slice(1))!.checked);
+    }
+    for (const view of this.#shortcuts) view.show(run);
   }
 
   #say(message: string): void {
@@ -156,15 +195,8 @@ export class RunbookPage {
   }
 }
 
-/** The outline links to every step above the way back. */
-function listOutline(): HTMLAnchorElement[] {
-  return [...document.querySelectorAll<HTMLAnchorElement>('.outline a')];
-}
-
-function isDone({ hash }: HTMLAnchorElement, { done }: Run): boolean {
-  return done.includes(hash.slice(1));
-}
-
-function isFinished(run: Run): boolean {
-  return listOutline().every((link) => isDone(link, run));
+function findArrival(): Arrival {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  if (navigation?.type === 'reload') return 'reload';
+  return navigation?.type === 'back_forward' ? 'history' : 'link';
 }

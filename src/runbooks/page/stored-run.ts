@@ -1,46 +1,62 @@
-/* An operator's values and ticks, in the tab's session storage. The format is runbook-run 1. */
+/* An operator's values and ticks, in the tab's session storage. The format is runbook-run 2. */
 import { listTabKeys, readTabText, writeTabText } from '../../storage/tab-storage.ts';
-import { fields, type Field, type Values } from '../values/fields.ts';
+import { fields, type Values } from '../values/fields.ts';
+import type { PageData } from './page-data.ts';
+import { EMPTY_RUN, findCurrentHost, findRepeat, isFinished, UNNAMED, type Run } from './run.ts';
 
-export interface Run {
-  /** As they were typed, even if they're wrong. */
-  readonly texts: Values;
-  /** The anchors of the ticked steps. */
-  readonly done: readonly string[];
+/** How the operator came to the page. `history` is by the Back or Forward button. */
+export type Arrival = 'history' | 'link' | 'reload';
+
+/**
+ * A command that was pasted into the wrong field mustn't be stored either. A token or a key counts
+ * only as a word of its own, because a hostname or a path may contain the same pattern.
+ */
+const CREDENTIAL =
+  /(?:^|[^\w./-])(?:[a-z\d]{6}\.[a-z\d]{16}|[\da-f]{64})(?![\w=-]|\.\w)|PRIVATE KEY/;
+
+const PREFIX = 'quorate:runbook-run:';
+
+const keyOf = (slug: string, format: 1 | 2): string => `${PREFIX}${format}:${slug}`;
+
+export function readRun(page: PageData): Run {
+  const { slug } = page;
+  return assignTicks(page, parseRun(readTabText(keyOf(slug, 2)) ?? readTabText(keyOf(slug, 1))));
 }
 
-export const EMPTY_RUN: Run = { texts: {}, done: [] };
-
-/** A command that was pasted into the wrong field mustn't be stored either. */
-const CREDENTIAL = /[a-z\d]{6}\.[a-z\d]{16}|[\da-f]{64}|PRIVATE KEY/;
-
-const keyOf = (slug: string): string => `quorate:runbook-run:1:${slug}`;
-
-/** @param isReload whether it's still the same run. Any other way to the page starts a new one. */
-export function readRun(slug: string, isReload: boolean): Run {
-  try {
-    const { done, texts } = JSON.parse(readTabText(keyOf(slug)) ?? '') as Run;
-    return { texts: keep(texts, isReload ? ['run', 'tab'] : ['tab']), done: [...done] };
-  } catch {
-    return EMPTY_RUN;
-  }
+/** The texts of every runbook in this tab. */
+export function listStoredTexts(): Values[] {
+  return listKeys().map((key) => parseRun(readTabText(key)).texts);
 }
 
 /**
- * @param isFinished whether every step is ticked, so that a reload begins another run
- * @returns false if the browser refuses
+ * What's left of a run when the operator returns to its page. The node that a part is at lasts
+ * through a detour, but whatever a step destroys lasts only through a reload.
  */
-export function writeRun(slug: string, { done, texts }: Run, isFinished: boolean): boolean {
-  const kept = keep(texts, isFinished ? ['tab'] : ['run', 'tab']);
-  const isEmpty = done.length === 0 && Object.keys(kept).length === 0;
-  return writeTabText(keyOf(slug), isEmpty ? undefined : JSON.stringify({ texts: kept, done }));
+export function resumeRun(page: PageData, run: Run, arrival: Arrival): Run {
+  if (arrival === 'reload') return run;
+  if (arrival === 'link' && isFinished(page, run)) {
+    return { ...EMPTY_RUN, texts: filterTexts(run.texts, isForTab) };
+  }
+  const isKept = (key: string): boolean =>
+    isForTab(key) || (arrival === 'history' && key.includes('@'));
+  return { ...run, texts: filterTexts(run.texts, isKept) };
+}
+
+/** @returns false if the browser refuses */
+export function writeRun(page: PageData, run: Run): boolean {
+  // Once every step is ticked, a reload begins another run.
+  const texts = filterTexts(run.texts, isFinished(page, run) ? isForTab : () => true);
+  const { done } = run;
+  const doneOn = run.doneOn.filter(({ host }) => !hasCredential(host));
+  const isEmpty = done.length + doneOn.length + Object.keys(texts).length === 0;
+  const json = isEmpty ? undefined : JSON.stringify({ texts, done, doneOn });
+  return writeTabText(keyOf(page.slug, 2), json) && writeTabText(keyOf(page.slug, 1), undefined);
 }
 
 /** Removes the run of every runbook. Returns a function that puts them back. */
 export function removeRuns(): () => void {
-  const keys = listTabKeys().filter((key) => key.startsWith(keyOf('')));
-  const removed = new Map(keys.map((key) => [key, readTabText(key)]));
-  for (const key of keys) writeTabText(key, undefined);
+  const removed = new Map(listKeys().map((key) => [key, readTabText(key)]));
+  for (const key of removed.keys()) writeTabText(key, undefined);
   return () => removed.forEach((text, key) => writeTabText(key, text));
 }
 
@@ -48,11 +64,48 @@ export function hasCredential(text: string): boolean {
   return CREDENTIAL.test(text);
 }
 
-function keep(texts: Values, lifetimes: readonly Field['lifetime'][]): Values {
-  const entries = Object.entries(fields).flatMap(([variable, { lifetime }]) => {
-    const text = texts[variable];
-    const isKept = typeof text === 'string' && text !== '' && lifetimes.includes(lifetime);
-    return isKept && !hasCredential(text) ? [[variable, text]] : [];
+function listKeys(): string[] {
+  return listTabKeys().filter((key) => key.startsWith(PREFIX));
+}
+
+function parseRun(json = ''): Run {
+  try {
+    const { done, doneOn = [], texts } = JSON.parse(json) as Partial<Run>;
+    return {
+      texts: filterTexts(texts!, () => true),
+      done: [...done!],
+      doneOn: doneOn.filter(({ host }) => typeof host === 'string'),
+    };
+  } catch {
+    return EMPTY_RUN;
+  }
+}
+
+/**
+ * Format 1 has every tick in `done`. Those of repeated steps go to the host in their field. It had
+ * one name for all of an upgrade's parts, and can't say for which, so those ticks stay unnamed.
+ */
+function assignTicks(page: PageData, run: Run): Run {
+  const assigned = run.done.flatMap((step) => {
+    const repeat = findRepeat(page, step);
+    return repeat ? [{ host: findCurrentHost(page, run, repeat) ?? UNNAMED, step }] : [];
   });
-  return Object.fromEntries(entries) as Values;
+  const done = run.done.filter((step) => findRepeat(page, step) === undefined);
+  return { ...run, done, doneOn: [...run.doneOn, ...assigned] };
+}
+
+function lifetimeOf(key: string): string | undefined {
+  return fields[key.split('@')[0]!]?.lifetime;
+}
+
+function isForTab(key: string): boolean {
+  return lifetimeOf(key) === 'tab';
+}
+
+/** It never lets a secret through. */
+function filterTexts(texts: Values, isKept: (key: string) => boolean): Values {
+  const entries = Object.entries(texts)
+    .filter(([key]) => (lifetimeOf(key) ?? 'secret') !== 'secret' && isKept(key))
+    .filter(([, text]) => typeof text === 'string' && text !== '' && !hasCredential(text));
+  return Object.fromEntries(entries);
 }

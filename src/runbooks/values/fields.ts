@@ -54,7 +54,7 @@ const members = {
 
 export const fields: Readonly<Record<string, Field>> = {
   PEERS: { ...members, lifetime: 'tab' },
-  NEW_PEERS: { ...members, lifetime: 'run' },
+  NEW_PEERS: { ...members, lifetime: 'run', compare: overlapPeers },
   DATA: { control: 'line', lifetime: 'tab', parse: parseDataDirectory, isPerHost: true },
   BUMP: { control: 'line', lifetime: 'tab', parse: parseBump, isOptional: true },
   VERSION: { control: 'line', lifetime: 'tab', parse: parseVersion },
@@ -116,11 +116,24 @@ function requireIn(list: string): NonNullable<Field['compare']> {
   };
 }
 
-/** It may have fewer members than the list, if several were removed. */
+function overlapPeers(list: string, values: Values): void {
+  const earlier = values['PEERS']?.split(',');
+  if (earlier === undefined || list.split(',').some((entry) => earlier.includes(entry))) return;
+  throw new WrongValue('None of these is in your first list of members. Is it another cluster’s?');
+}
+
+/** It may have fewer members than the list, if several were removed, but no others. */
 function matchPeers(cluster: string, values: Values): void {
-  const listed = splitMembers(values['NEW_PEERS'] ?? values['PEERS']);
+  // A new host is only in the second list.
+  const listed = splitMembers(values['NEW_PEERS'] ?? ('MEMBER' in values ? '' : values['PEERS']));
   for (const { name, peerUrl } of splitMembers(cluster)) {
-    const known = listed.find((member) => member.name === name)?.peerUrl ?? peerUrl;
+    if (listed.length === 0) break;
+    const known = listed.find((member) => member.name === name)?.peerUrl;
+    if (known === undefined) {
+      throw new WrongValue(
+        `${quote(name)} isn’t in your list of members. Is this another cluster’s line?`,
+      );
+    }
     if (known !== peerUrl) throw new WrongValue(`Your list of members has ${name} at ${known}.`);
   }
   const names = splitMembers(cluster).map(({ name }) => name);

@@ -17,6 +17,8 @@ const URL_PARTS = /^https?:\/\/(\[[^\]]*\]|[^:/]*):(\d{1,5})$/;
 const MEMBER_FLAGS = ['-', '\\', '--name', '--initial-advertise-peer-urls'];
 const JOIN_COMMAND = /^kubeadm join [\w.:[\]-]+:\d+(?: [\w.:=/,-]+)+$/;
 const QUOTED_LENGTH_MAX = 40;
+/** The first that pkgs.k8s.io has packages for. */
+const MINOR_VERSION_MIN = 24;
 
 export function parseName(text: string): string {
   if (NAME.test(text)) return text;
@@ -47,6 +49,10 @@ export function parsePatches(text: string): string {
 export function parseVersion(text: string): string {
   const version = /^(?:Server Version: )?v?(1\.\d+\.\d+)$/.exec(text)?.[1];
   if (version === undefined) throw new WrongValue('A version has three numbers, as in 1.Y.Z.');
+  const [, minor = '', patch = ''] = version.split('.');
+  if (Number(minor) < MINOR_VERSION_MIN || minor.length > 2 || !/^[1-9]?\d$/.test(patch)) {
+    throw new WrongValue(`Kubernetes has no packages for ${quote(version)}. Check its digits.`);
+  }
   return version;
 }
 

@@ -41,6 +41,23 @@ test.each(readRehearsals())('the last check of $name includes the load balancer'
   expect(steps.at(-1)).toContain("the load balancer isn't using every API server");
 });
 
+test.each(readRehearsals())(
+  '$name has an ending, and no field that it leaves empty',
+  ({ text }) => {
+    expect(text.match(/^## .*/gm)!.at(-1)).toBe('## After the rehearsal');
+    expect(text).not.toMatch(/node.*_not entered_/);
+  },
+);
+
+test('every restore links to a rehearsal that exists', () => {
+  const names = readRehearsals().map(({ name }) => name);
+  const linked = runbooks.filter((one) => one.similarRehearsal ?? one.tags?.includes('restores'));
+  expect(linked.map(({ name }) => name)).toContain('restore');
+  for (const { rehearsal, similarRehearsal, slug } of linked) {
+    expect(names, slug).toContain(rehearsal ?? similarRehearsal);
+  }
+});
+
 test('a warning that answers its runbook’s heading keeps one', () => {
   const { text } = readRehearsals().find(({ name }) => name === 'renew-certificates')!;
   expect(text).toMatch(/^\*\*What the runbook destroys\*\*\n+Nothing\./m);

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatMarkdown } from '../../../src/runbooks/page/format-markdown.ts';
+import { describePage } from '../../../src/runbooks/page/page-data.ts';
 import { formatSections, readRunbook, readRunbooks } from '../../../src/runbooks/runbooks.ts';
 import { externalSystemd } from '../../../src/runbooks/topologies.ts';
 import { fields, readEntries } from '../../../src/runbooks/values/fields.ts';
@@ -81,6 +82,17 @@ test.each([
   ['DATA', '/', 'wrong: Enter the whole path'],
   ['DATA', '/my data', 'wrong: A path on this page can’t contain a space.'],
   ['VERSION', 'Server Version: v1.36.3', '1.36.3'],
+  ['VERSION', '1.3.7', 'wrong: Kubernetes has no packages for “1.3.7”'],
+  ['VERSION', '1.370.0', 'wrong: Kubernetes has no packages'],
+  ['VERSION', '1.36.03', 'wrong: Kubernetes has no packages'],
+  ['VERSION', '1.37.0', '1.37.0'],
+  ['VERSION', '1.33.10', '1.33.10'],
+  [
+    'CLUSTER',
+    'c=https://192.0.2.3:2380,x=https://198.51.100.1:2380',
+    'wrong: “x” isn’t in your list',
+  ],
+  ['NEW_PEERS', 'a=https://198.51.100.1:2380', 'wrong: None of these is in your first list'],
   ['PEERS', 'NAME=https://IP:2380', 'wrong: “https://IP:2380” isn’t a peer URL'],
   ['CLUSTER', 'a=https://192.0.2.9:2380', 'wrong: Your list of members has a at https://192.0.2.1'],
   ['SNAPSHOT', '/srv/etcd-08:00+01:00.db', '/srv/etcd-08:00+01:00.db'],
@@ -126,7 +138,7 @@ test('Bash reads a quoted value as its text', () => {
   expect(spawnSync('bash', ['-c', block], { encoding: 'utf8' }).stdout).toBe(value);
 });
 
-describe.each(readRunbooks())('$slug', ({ sections }) => {
+describe.each(readRunbooks())('$slug', ({ sections, slug }) => {
   const text = formatSections(sections);
   const names = [...text.matchAll(FIELD)].map(([, variable]) => variable!);
   const blocks = [...text.matchAll(BLOCK)].map(({ 2: code, index }) => ({ code: code!, index }));
@@ -144,7 +156,11 @@ describe.each(readRunbooks())('$slug', ({ sections }) => {
 
   test('uses each of its fields', () => {
     const code = blocks.map((block) => block.code).join('');
-    for (const name of names) expect(code).toMatch(new RegExp(`^${name}=`, 'm'));
+    // A part's own field may only name the host in its blocks' titles.
+    const isInTitle = (name: string): boolean =>
+      name === 'NODE' && slug.endsWith('/renew-certificates');
+    for (const name of names.filter((one) => !isInTitle(one)))
+      expect(code).toMatch(new RegExp(`^${name}=`, 'm'));
   });
 });
 
@@ -167,28 +183,39 @@ test.each([
   ['Every remaining etcd host', {}, 'Every remaining etcd host'],
   ['Every surviving etcd host', {}, 'Every surviving etcd host'],
   ['Every control-plane node', {}, 'Every control-plane node'],
-  ['The node', { NODE: 'b' }, 'The node'],
+  ['The node', { NODE: 'b' }, 'The node (b)'],
+  ['The node', {}, 'The node'],
+  ['One healthy etcd host', {}, 'One healthy etcd host'],
+  ['One etcd host', { NODE: 'b' }, 'One etcd host'],
 ])('with external etcd, “%s” and %j become “%s”', (title, values, expected) => {
-  expect(nameHosts({ title, code: '' }, { PEERS, ...values }, false)).toBe(expected);
+  const surroundings = { isStacked: false, victim: 'FAILED', absent: [] };
+  expect(nameHosts(title, { PEERS, ...values }, surroundings)).toBe(expected);
 });
 
 describe('the Markdown', () => {
   const site = 'https://learn.example/k8s';
-  const { values } = readEntries(GOOD);
 
   test('has the values, the hosts, the ticks and links that work elsewhere', () => {
-    const page = { ...readRunbook('replace-member', externalSystemd), isStacked: false };
-    const markdown = formatMarkdown(page, { values, done: ['stop-the-failed-member'], site });
+    const page = describePage(readRunbook('replace-member', externalSystemd));
+    const doneOn = [{ host: 'c', step: 'stop-the-failed-member' }];
+    const markdown = formatMarkdown(
+      page,
+      { texts: GOOD, done: ['find-the-failed-member'], doneOn },
+      site,
+    );
     expect(markdown).toContain('**The failed member’s name:** `c`');
     expect(markdown).toContain('**Run on:** The failed host (c)\n\n```sh\nFAILED=c\n');
-    expect(markdown.match(/^#.*\(done\)$/gm)).toEqual(['### 5. Stop the failed member (done)']);
+    expect(markdown.match(/^#.*\(done.*/gm)).toEqual([
+      '### 4. Find the failed member (done)',
+      '### 5. Stop the failed member (done for c)',
+    ]);
     expect(markdown).toContain(`](${site}/reference/runbooks/replace-host/external-systemd/)`);
     expect(markdown).not.toMatch(/\]\([/#]|<!--|^\w+=$/m);
   });
 
   test('leaves out the join command', () => {
-    const page = { ...readRunbook('add-worker'), isStacked: true };
-    const markdown = formatMarkdown(page, { values, done: [], site });
+    const page = describePage(readRunbook('add-worker'));
+    const markdown = formatMarkdown(page, { texts: GOOD, done: [], doneOn: [] }, site);
     expect(markdown).toContain('\nJOIN=\nPATCHES=/srv/patches\n');
     expect(markdown).not.toContain(TOKEN);
   });

@@ -1,0 +1,108 @@
+import { describe, expect, test } from 'vitest';
+import { formatMarkdown } from '../../../src/runbooks/page/format-markdown.ts';
+import { describePage, type PageData } from '../../../src/runbooks/page/page-data.ts';
+import { formatProgress, tickAll } from '../../../src/runbooks/page/progress.ts';
+import {
+  EMPTY_RUN,
+  enter,
+  entriesAt,
+  findRepeat,
+  isTicked,
+  listHosts,
+  setTick,
+  type Run,
+} from '../../../src/runbooks/page/run.ts';
+import { resumeRun } from '../../../src/runbooks/page/stored-run.ts';
+import type { Repeat } from '../../../src/runbooks/repeats.ts';
+import { readRunbook, readRunbooks } from '../../../src/runbooks/runbooks.ts';
+
+const PEERS = [1, 2, 3, 4, 5].map((n) => `cp-${n}=https://192.0.2.${n}:2380`).join();
+
+/** The hosts that a page's blocks name, in their titles or their code. */
+function listNamed(page: PageData, run: Run, anchors: readonly string[]): string[] {
+  const sections = page.sections.filter(({ anchor }) => anchors.includes(anchor));
+  const markdown = formatMarkdown({ ...page, sections }, run, '');
+  const blocks = markdown.match(/^\*\*Run on:[^]*?^```$/gm) ?? [];
+  return [...new Set(blocks.join().match(/\b(?:cp|worker)-\d/g))];
+}
+
+describe('an upgrade', () => {
+  const page = describePage(readRunbook('upgrade'));
+  const [first, others, kubelets, workers] = page.repeats as [Repeat, Repeat, Repeat, Repeat];
+  const finish = (run: Run, repeat: Repeat, host: string): Run =>
+    tickAll(page, enter(run, repeat.key, host), repeat);
+  const errorOf = (run: Run, repeat: Repeat): string | undefined =>
+    entriesAt(page, run, repeat.steps[0]!).errors['NODE'];
+
+  test('names only the current node in each part, and starts each without ticks', () => {
+    const plan = new Map([
+      [first, ['cp-1']],
+      [others, ['cp-2', 'cp-3']],
+      [kubelets, ['cp-1', 'cp-2', 'cp-3']],
+      [workers, ['worker-1', 'worker-2', 'worker-3']],
+    ]);
+    let run = EMPTY_RUN;
+    for (const [repeat, hosts] of plan) {
+      expect(listNamed(page, run, repeat.steps)).toEqual([]);
+      for (const host of hosts) {
+        run = resumeRun(page, enter(run, repeat.key, host), 'history');
+        expect(listNamed(page, run, repeat.steps)).toEqual([host]);
+        expect(repeat.steps.filter((step) => isTicked(page, run, step))).toEqual([]);
+        run = tickAll(page, run, repeat);
+      }
+    }
+    expect(formatMarkdown(page, run, '')).toContain(
+      'Drain the worker (done for worker-1, worker-2, worker-3)',
+    );
+    expect(listNamed(page, resumeRun(page, run, 'link'), page.steps)).toEqual([]);
+  });
+
+  test('lists the control-plane nodes whose kubelets are left', () => {
+    const run = finish(finish(finish(EMPTY_RUN, first, 'cp-1'), others, 'cp-2'), kubelets, 'cp-2');
+    expect(
+      listHosts(page, run, kubelets).map((host) => formatProgress(run, kubelets, host)),
+    ).toEqual(['cp-1: not started', 'cp-2: done']);
+  });
+
+  test('refuses a control-plane node as a worker, and a worker as a control-plane node', () => {
+    const typed = enter(enter(EMPTY_RUN, kubelets.key, 'cp-3'), workers.key, 'cp-3');
+    expect(errorOf(typed, workers)).toContain('You have cp-3 under “Upgrade the control-plane');
+    expect(errorOf(typed, kubelets)).toBeUndefined();
+    expect(listNamed(page, typed, workers.steps)).toEqual([]);
+
+    const ticked = enter(finish(EMPTY_RUN, workers, 'worker-1'), kubelets.key, 'worker-1');
+    expect(errorOf(ticked, kubelets)).toContain('“Upgrade the workers”');
+    expect(errorOf(ticked, workers)).toBeUndefined();
+  });
+});
+
+describe.each(readRunbooks().map((runbook) => describePage(runbook)))('$slug', (page) => {
+  test('keeps ticks by host, in every step that asks for one', () => {
+    for (const { anchor, text } of page.sections) {
+      if (anchor === 'enter-your-values') continue;
+      const variable = /^<!-- field (NODE|NEW_NODE|FAILED|MEMBER) /m.exec(text)?.[1];
+      expect(variable && findRepeat(page, anchor)?.variable, anchor).toBe(variable);
+    }
+    for (const repeat of page.repeats) {
+      const step = repeat.steps[0]!;
+      expect(setTick(page, EMPTY_RUN, step, true)).toBeUndefined();
+      const run = tickAll(page, enter(EMPTY_RUN, repeat.key, 'a'), repeat);
+      const next = enter(run, repeat.key, 'b');
+      expect(isTicked(page, next, step)).toBe(false);
+      expect(isTicked(page, enter(next, repeat.key, 'a'), step)).toBe(true);
+    }
+  });
+
+  test('calls no host healthy once the victim is cleared', () => {
+    const run = { ...EMPTY_RUN, texts: { PEERS, FAILED: 'cp-3', NODE: 'cp-3' } };
+    const markdown = formatMarkdown(page, resumeRun(page, run, 'history'), '');
+    expect(markdown).not.toMatch(/^\*\*Run on:\*\* (?:One healthy|Every remaining).*cp-3/m);
+  });
+});
+
+test('a member that was taken out earlier in the run isn’t called healthy', () => {
+  const page = describePage(readRunbook('replace-member'));
+  const start = { ...EMPTY_RUN, texts: { PEERS, FAILED: 'cp-5' } };
+  const run = enter(setTick(page, start, 'stop-the-failed-member', true)!, 'FAILED', 'cp-4');
+  expect(listNamed(page, run, ['promote-the-learner'])).toEqual(['cp-1', 'cp-2', 'cp-3']);
+});
