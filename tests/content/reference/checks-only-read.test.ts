@@ -10,8 +10,8 @@ const READING = [
   /^(?:sha256sum|sort|tail|tr|wc)\b/,
   /^(?:sed(?!.* -i)|find(?!.* -(?:delete|exec)))/,
   /^(?:curl .*-o \/dev\/null|openssl (?:verify|x509 -noout))/,
-  /^systemctl (?:cat|is-active) |^kubeadm certs check-expiration/,
-  /^etcdctl (?:alarm list|endpoint|get|member list|version)|^etcdutl snapshot status/,
+  /^systemctl (?:cat|is-active) |^kubeadm (?:certs check-expiration|version)/,
+  /^etcdctl (?:alarm list|endpoint|get|member list|version)|^etcdutl (?:snapshot status|version)/,
   /^kubectl (?:(?:"\$@"|--\S+|\/etc\S+|-n kube-system) )*(?:get|version|exec \S+ -- etcdctl)/,
   // `retry` and `allow_compacted` run the command that their step shows.
   /^"\$@" ?$/,

@@ -40,6 +40,19 @@ const lostHazards = {
   "ODD=lost-2 RESULT='28 Operation timed out'": 'lost-2 answers',
   "ODD=lost-2 RESULT='28 Resolving timed out'": "Can't tell whether lost-2 answers",
 };
+/** Three copies of the database, one of all the member's files, and a new WAL. */
+const SURVIVOR_ROOM = 'ROOT_FREE=5128';
+const roomHazards = {
+  'ROOT_FREE=5127': '/var/backups/ needs 5128 MiB, but has 5127 MiB free',
+  'OWN_FREE=9000 ROOT_FREE=7127': 'needs 7128 MiB',
+  'BACKUPS_FREE=2999': '/var/backups/ needs 3000 MiB',
+  'BACKUPS_FREE=3000 ROOT_FREE=2127': '/root/ needs 2128 MiB',
+};
+/** An API server that still has kubeadm-config in its cache, while etcd is empty at revision 7. */
+const STALE_CACHE = `IN_ETCD=; kubectl() { case $* in
+  *events*) [ -z "$NO_EVENTS" ] && echo '{"metadata":{"resourceVersion":"7"},"items":[]}';;
+  *resourceVersion=7\\&resourceVersionMatch=Exact*) [ -z "$NO_LIST" ] && echo '{"items":['$IN_ETCD']}';;
+  *) echo '{"items":[{}]}';; esac; }`;
 const MARKER = '/var/lib/etcd/member/restored-from';
 
 const steps: Readonly<Record<string, Step>> = {
@@ -122,6 +135,25 @@ const steps: Readonly<Record<string, Step>> = {
     hazards: { 'MEMBERS=${MEMBERS%true}false': 'There is no learner' },
     needs: ['etcdctl', 'awk'],
   },
+  'replace-member#back-stop-the-removed-learner': {
+    given: 'ALL=$MEMBERS; MEMBERS=${MEMBERS%?a3*}',
+    acts: 'RAN systemctl stop kubelet',
+    hazards: {
+      'NAME=cp-1': 'This host is cp-1, not cp-3',
+      'MEMBERS=$ALL': 'cp-3 is still a member',
+      "MEMBERS+=$'\\na4, unstarted, , '$PEER_URL', , true'": 'cp-3 is still a member',
+      'DOWN=10': 'No other member answers',
+    },
+    needs: ['etcdctl', 'tr'],
+  },
+  'replace-member#take-the-node-out-of-the-load-balancer': {
+    given: `mkdir /etc/haproxy; echo '  server cp-3 cp-3:6443' > /etc/haproxy/haproxy.cfg
+      haproxy() { :; }`,
+    // After a reload, the old worker would keep the kubelets' connections.
+    acts: 'RAN systemctl restart haproxy',
+    hazards: {},
+    needs: ['haproxy', 'sed', 'grep'],
+  },
   'replace-member#verify-the-members': {
     given: 'on_healthy',
     acts: 'is healthy',
@@ -158,17 +190,26 @@ const steps: Readonly<Record<string, Step>> = {
   'restore#stop-the-control-plane': {
     given: 'kubectl() { return 1; }',
     acts: 'RAN systemctl stop kubelet',
-    hazards: { 'kubectl() { :; }': 'The API still reads your objects' },
+    hazards: {
+      'kubectl() { :; }': 'The API still reads your objects',
+      [`${STALE_CACHE}; IN_ETCD={}`]: 'The API still reads your objects',
+      [`${STALE_CACHE}; NO_EVENTS=yes`]: 'The API still reads your objects',
+      [`${STALE_CACHE}; NO_LIST=yes`]: 'The API still reads your objects',
+    },
     needs: ['openssl'],
   },
   'restore#look-for-newer-data': {
     // The snapshot's revision and its number of keys are both 500.
     given: `OWN_REVISION=500 OWN_KEYS=500; trap '[ $? != 0 ] || echo Passed' EXIT
-      etcdutl() { echo "$3"; }
+      RELEASE=3.6.0; etcdutl() { echo "\${3:-etcdutl version: $RELEASE}"; }
       jq() { case $(cat)$2 in
         */db.revision) echo $OWN_REVISION;; */db.*) echo $OWN_KEYS;; *) echo 500;; esac; }`,
     acts: 'Passed',
-    hazards: { 'OWN_REVISION=501 OWN_KEYS=250': 'has newer data', ...dataHazards },
+    hazards: {
+      'OWN_REVISION=501 OWN_KEYS=250': 'has newer data',
+      'OWN_REVISION=501 OWN_KEYS=20 RELEASE=3.5.30': 'has newer data',
+      ...dataHazards,
+    },
     needs: ['etcdutl', 'jq', 'pgrep'],
   },
   'roll-back#back-check-every-member': {
@@ -209,9 +250,9 @@ const steps: Readonly<Record<string, Step>> = {
   },
   'recover-quorum-lost-hosts#save-a-snapshot-from-each-survivor': {
     given: `PEER_URL=https://10.0.0.23:2380 ETCDCTL_ENDPOINTS=https://10.0.0.23:2379
-      PEERS=cp-3=$PEER_URL`,
+      PEERS=cp-3=$PEER_URL ${SURVIVOR_ROOM}`,
     acts: 'Go on',
-    hazards: lostHazards,
+    hazards: { ...lostHazards, ...roomHazards },
     needs: ['curl', 'tr'],
   },
   'restore-lost-hosts#power-off-the-lost-hosts': {
@@ -246,9 +287,16 @@ const steps: Readonly<Record<string, Step>> = {
     needs: ['etcdutl', 'jq', 'etcdctl', 'tr'],
   },
   'recover-quorum#save-a-snapshot-from-each-survivor': {
+    given: SURVIVOR_ROOM,
     acts: 'Go on',
-    hazards: { 'DOWN=': 'cp-3 has a quorum' },
-    needs: ['openssl', 'etcdctl', 'grep'],
+    hazards: { 'DOWN=': 'cp-3 has a quorum', ...roomHazards },
+    needs: ['openssl', 'etcdctl', 'grep', 'du', 'df'],
+  },
+  'recover-diverged#save-a-snapshot-from-each-survivor': {
+    given: SURVIVOR_ROOM,
+    acts: 'Go on',
+    hazards: roomHazards,
+    needs: ['du', 'df'],
   },
   'check-health#check-every-member': {
     given: 'DOWN=',
@@ -306,7 +354,10 @@ test.each([
     'restore#swap-in-the-restored-data',
     "echo 'sdb /var/lib/et xfs' > /etc/fstab; unset -f findmnt",
   ],
+  ['restore#stop-the-control-plane', STALE_CACHE],
   ['restore#look-for-newer-data', 'OWN_REVISION=501 OWN_KEYS=249'],
+  ['restore#look-for-newer-data', 'OWN_KEYS=20 RELEASE=3.5.30'],
+  ['recover-quorum#save-a-snapshot-from-each-survivor', 'BACKUPS_FREE=3000 ROOT_FREE=2128'],
   ['restore#look-for-newer-data', 'OWN_REVISION=501; rm -r /var/lib/etcd/member'],
   ['restore#restore-into-a-new-directory', 'OWN_FREE=0 ROOT_FREE=3128'],
   ['restore#restore-into-a-new-directory', 'rm -r /var/lib/etcd'],

@@ -30,6 +30,7 @@ function paste(place: string, situation = ''): Outcome {
 type Case = readonly [situation: string, says: string];
 
 const MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';
+const ETCD_PKI = '/etc/kubernetes/pki/etcd';
 const WORKER = 'rm /etc/kubernetes/manifests/*';
 const MOVED = `sed -i 's| path: .*|&-restored|' ${MANIFEST}`;
 const EXTERNAL = String.raw`CONFIG='etcd:\n  external:\nproxy: {}'`;
@@ -229,6 +230,27 @@ test.each([
   ['renew-expired-certificates#restart-the-control-plane', embed('valid')],
 ])('%s still runs after `%s`', (place, situation) => {
   expect(paste(place, situation)).toEqual({ code: 0, output: expect.stringContaining('RAN') });
+});
+
+test.each([
+  ['FAIL=configmap', false],
+  [`FAIL=configmap; rm ${MANIFEST}`, true],
+  [`FAIL=configmap; rm ${MANIFEST}; mkdir ${ETCD_PKI}; echo > ${ETCD_PKI}/ca.key`, false],
+  [`rm ${MANIFEST}`, false],
+  [EXTERNAL, true],
+])('after `%s`, whether a renewal tells kubeadm that etcd is external is %s', (situation, is) => {
+  // The step has a CONFIG of its own.
+  const showConfig = `STORED=$CONFIG; kubectl() { CONFIG=$STORED answer kubectl "$@"; }
+    kubeadm() { answer kubeadm "$@"; [ "\${*: -2:1}" != --config ] || cat "\${*: -1}"; }`;
+  for (const step of ['check-the-expiry-dates', 'renew-the-certificates']) {
+    const { code, output } = paste(
+      `renew-expired-certificates#${step}`,
+      `${situation}; ${showConfig}`,
+    );
+    expect(output).toMatch(/^(?:kind|etcd):/m);
+    expect(output.includes('external:')).toBe(is);
+    expect(code).toBe(0);
+  }
 });
 
 test('an upgrade shows a lost kubelet setting, and fails if etcd’s directory has changed', () => {

@@ -159,7 +159,7 @@ test.each(sampled(layouts, { ci: ['stacked'] }))(
       expect(() => cluster.follow(place)).toThrow(/unstarted.*(?:hasn't started|a learner)$/s);
     }
     cluster.follow('replace-member#set-up');
-    cluster.follow('replace-member#how-to-go-back');
+    cluster.follow('replace-member#back-remove-a-learner-that-doesnt-catch-up');
 
     loseHost(cluster, node);
     cluster.follow('replace-host#set-up..take-the-member-out', { node, values });

@@ -63,12 +63,13 @@ sha256sum() { echo 0123456789abcdef0123; }
 scp() { :; }
 ssh() { echo "RAN ssh $*"; }
 findmnt() { :; }
-# In MiB. etcd has a disk of its own if OWN_FREE is set.
-SNAPSHOT_SIZE=1000 DATA_SIZE=2000 ROOT_FREE=1128 OWN_FREE=''
-du() { if [[ $2 == *.db ]]; then echo $((SNAPSHOT_SIZE * 1024)); else echo $((DATA_SIZE * 1024)); fi; }
+# In MiB. etcd has a disk of its own if OWN_FREE is set, and /var/backups if BACKUPS_FREE is.
+SNAPSHOT_SIZE=1000 DATA_SIZE=2000 ROOT_FREE=1128 OWN_FREE='' BACKUPS_FREE=''
+du() { if [[ $2 == *db ]]; then echo $((SNAPSHOT_SIZE * 1024)); else echo $((DATA_SIZE * 1024)); fi; }
 df() {
   local target=/ free=$ROOT_FREE
   if [[ -n $OWN_FREE && $2 == */etcd/ ]]; then target=$2 free=$OWN_FREE; fi
+  if [[ -n $BACKUPS_FREE && $2 == */backups/ ]]; then target=$2 free=$BACKUPS_FREE; fi
   if [ "$1" = --output=target ]; then echo -e "Mounted on\n$target"; else echo -e "Avail\n $((free * 1024))"; fi
 }
 stat() { echo 0:0; }

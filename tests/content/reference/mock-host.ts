@@ -87,6 +87,7 @@ export function pasteIntoNewShell(before: string, block: string): Outcome {
 function inRoot(run: (root: string) => SpawnSyncReturns<string>): Outcome {
   const root = mkdtempSync(`${tmpdir()}/mock-host-`);
   try {
+    mkdirSync(`${root}/root`);
     const { status, stdout } = run(root);
     return { code: status, output: stdout.replaceAll(root, '') };
   } finally {

@@ -38,7 +38,8 @@ answer() {
     *'get pod '*) echo "kube-apiserver:v$SERVER" ;;
     *'get pods'*) echo cp-1:6443 cp-2:6443 cp-3:6443 ;;
     *'conf version') echo "Server Version: v$SERVER" ;;
-    *check-expiration) echo "apiserver $LEFT" ;;
+    'kubeadm version'*) echo "v$VERSION" ;;
+    *check-expiration*) echo "apiserver $LEFT" ;;
     *'member list'*) echo -e "$MEMBERS" ;;
     *upload-certs*) echo -e "Using certificate key:\n$PRINTED_KEY" ;;
     'kubectl version' | 'kubectl wait'* | curl*) ;;

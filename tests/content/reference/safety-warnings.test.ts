@@ -100,12 +100,14 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   ],
   'reference/runbooks/recover-quorum-lost-hosts/stacked#Save the surviving data': [
     ["confirm that it's powered off", 'etcdutl snapshot restore', RUNS_TWICE],
+    ['Compare keys only with `etcdutl` 3.6 or later', 'copy_snapshot "'],
   ],
   'reference/runbooks/replace-member/stacked#Take the member out': [
     guard,
     ['`member count is unequal`', 'fix that instead'],
     ['SIGKILL', 'stop_pods etcd'],
-    ["even if you can't stop it yet", 'systemctl reload haproxy'],
+    ["even if you can't stop it yet", 'systemctl restart haproxy'],
+    ['closes every connection through it', 'systemctl restart haproxy'],
   ],
   'reference/runbooks/replace-host/stacked#Take the member out': [join, deadHost],
   'reference/kubeadm-runbooks/upgrade#Check what kubeadm would undo': [
@@ -119,6 +121,7 @@ const warnings: Readonly<Record<string, readonly Warning[]>> = {
   'reference/kubeadm-runbooks/renew-expired-certificates#When to use it': [
     ['An old kubeconfig causes `Unauthorized` too', '```sh', OLD_KUBECONFIG],
     ...renewal,
+    ["do that first, or the restarted API servers can't reach etcd", '```sh'],
     ["can't catch a paste on several nodes at once", 'check_restart && retry'],
   ],
   'reference/kubeadm-runbooks/renew-certificates#How to go back': [
