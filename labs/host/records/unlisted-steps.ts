@@ -4,11 +4,12 @@
  * answer that they refuse, and which the record fails to list. That happens in two ways:
  *
  * - An input was saved before its result was judged, and those releases accepted any target.
- * - The list wasn't kept up to date, in a release whose steps had no checklists.
+ * - The list wasn't kept up to date, in a release whose steps had no checklists, and asked for less.
  */
 import type { LabView, Lesson, ProgramRun } from '../../lessons/kit/definition/lesson.ts';
 import { isRunCheck, type TaskCheck, type Verdict } from '../../lessons/kit/tasks/check.ts';
 import { checksOf, declareLab, type Step, type Task } from '../../lessons/kit/tasks/declare.ts';
+import { LATER_TASKS } from './later-tasks.ts';
 
 const LAST_GENERATION = 5;
 const LAST_GENERATION_WITHOUT_CHECKLISTS = 4;
@@ -23,6 +24,7 @@ export class UnlistedSteps {
   readonly #lesson: Lesson;
   readonly #listed: readonly string[];
   readonly #onAnyTarget: Follower;
+  readonly #withoutLaterTasks: Follower | undefined;
   readonly #withoutLooks: Follower | undefined;
   #doneBeforeLastAction: readonly string[] | undefined;
   #isListStale = false;
@@ -40,13 +42,15 @@ export class UnlistedSteps {
   private constructor(lesson: Lesson, generation: number, listed: readonly string[]) {
     this.#lesson = lesson;
     this.#listed = listed;
-    this.#onAnyTarget = follow(lesson, (tasks) => tasks.map(acceptAnyTarget));
-    const hadChecklists = generation > LAST_GENERATION_WITHOUT_CHECKLISTS;
-    this.#withoutLooks = hadChecklists ? undefined : follow(lesson, dropLooks);
+    this.#onAnyTarget = follow(lesson, ({ tasks }) => tasks.map(acceptAnyTarget));
+    if (generation > LAST_GENERATION_WITHOUT_CHECKLISTS) return;
+    this.#withoutLaterTasks = follow(lesson, (step) => dropLaterTasks(lesson, step));
+    this.#withoutLooks = follow(lesson, dropLooks);
   }
 
   observe(view: LabView, program?: ProgramRun): void {
     this.#onAnyTarget.observe(view, program);
+    this.#withoutLaterTasks?.observe(view, program);
     this.#withoutLooks?.observe(view, program);
   }
 
@@ -68,12 +72,12 @@ export class UnlistedSteps {
     if (before === undefined) return [];
     const byLastAction = this.#onAnyTarget.findDone(view).filter((id) => !before.includes(id));
     const unsaved = this.#isListStale ? (this.#withoutLooks?.findDone(view) ?? []) : [];
-    return [...byLastAction, ...unsaved];
+    return [...byLastAction, ...(this.#withoutLaterTasks?.findDone(view) ?? []), ...unsaved];
   }
 }
 
-function follow(lesson: Lesson, change: (tasks: readonly Task[]) => readonly Task[]): Follower {
-  const steps = lesson.declared!.map((step): Step => ({ ...step, tasks: change(step.tasks) }));
+function follow(lesson: Lesson, change: (step: Step) => readonly Task[]): Follower {
+  const steps = lesson.declared!.map((step): Step => ({ ...step, tasks: change(step) }));
   const { observe, tasksDone } = declareLab({ ...lesson.words, steps });
   const progress = new Map<string, unknown>();
   return {
@@ -102,8 +106,13 @@ function acceptAnyTarget(task: Task): Task {
   return { ...task, check };
 }
 
+function dropLaterTasks({ words }: Lesson, { id, tasks }: Step): readonly Task[] {
+  const later = LATER_TASKS[`${words.id}/${id}`] ?? [];
+  return tasks.filter((task) => !later.includes(task.id));
+}
+
 /** Keeps the tasks that change the cluster, unless the step has none. */
-function dropLooks(tasks: readonly Task[]): readonly Task[] {
+function dropLooks({ tasks }: Step): readonly Task[] {
   const isLook = (check: TaskCheck): boolean => isRunCheck(check) && check.isReadOnly === true;
   const changes = tasks.filter((task) => !checksOf(task).every(isLook));
   return changes.length > 0 ? changes : tasks;

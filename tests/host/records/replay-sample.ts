@@ -65,7 +65,7 @@ export async function expectSampleOpens(name: string): Promise<void> {
   if (needsMigration(saved)) {
     saved = withMigration(saved, readJson<MigrationOutput>(companionOf(file, 'migrations')));
   }
-  const recorded = outcome.steps.split(' ');
+  const recorded = [...outcome.steps.split(' '), ...(sample.passed ?? [])];
   const passed = steps.filter(
     (id) => saved.passed.includes(id) || recorded.includes(id) || id === GAINED_STEPS[name],
   );

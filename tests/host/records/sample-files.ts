@@ -8,6 +8,8 @@ export interface Sample {
   readonly lesson: string;
   readonly link: string;
   readonly commands: readonly { readonly line: string; readonly code: number }[];
+  /** The steps that the original lab had passed, which its link may fail to list. */
+  readonly passed?: readonly string[];
   /** Commands to run after the replay, with the output they had in the original lab. */
   readonly answers: readonly { readonly ask: string; readonly answer: string }[];
 }
