@@ -11,6 +11,7 @@ import { editHtml } from '../../../src/ui/edit-html.ts';
 import { listFiles } from '../built-site.mjs';
 import { readOwnSettings } from '../own-settings.mjs';
 import { readBase, readSite } from '../site-base.mjs';
+import { assertElementsDefined } from './custom-elements.ts';
 import { extractDiagrams, keepMergedDiagrams } from './diagram-files.ts';
 import { prepareEarlyWorker } from './early-worker.ts';
 import { linkStyles } from './shared-styles.ts';
@@ -44,6 +45,7 @@ async function editPages(site: string, base: string): Promise<Map<string, string
   const files = new Map<string, string | Buffer>();
   for (const path of listFiles(site).filter((file) => file.endsWith('.html'))) {
     const html = editHtml(readFileSync(site + path, 'utf8'), (page) => {
+      assertElementsDefined(site, path, page.root);
       startWorkerEarly(page);
       for (const file of extractDiagrams(page, path, base)) files.set(...file);
       for (const file of linkStyles(page, base)) files.set(...file);
