@@ -24,6 +24,7 @@ export interface IndexedDocument {
   readonly title: Field;
   readonly description: Field;
   readonly keywords: readonly Field[];
+  readonly linkTexts: readonly Field[];
   readonly sections: readonly IndexedSection[];
 }
 
@@ -76,12 +77,13 @@ export class Corpus {
     const title = this.#read(source.title);
     const description = this.#read(source.description);
     const keywords = source.keywords.map((keyword) => this.#read(keyword));
+    const linkTexts = (source.linkTexts ?? []).map((text) => this.#read(text));
     const sections = source.sections.map((section) => this.#addSection(section));
     const body = sections.flatMap(({ heading, text }) => [heading, text]);
-    const terms = [title, description, ...keywords, ...body].flatMap(allTerms);
+    const terms = [title, description, ...keywords, ...linkTexts, ...body].flatMap(allTerms);
     this.#byDocument.add({ id, terms: terms.join(' ') });
     for (const term of new Set(terms)) increment(this.#termCounts, term);
-    return { id, source, title, description, keywords, sections };
+    return { id, source, title, description, keywords, linkTexts, sections };
   }
 
   #addSection(source: Section): IndexedSection {

@@ -43,6 +43,8 @@ export interface SearchDocument {
   readonly description: string;
   /** Other names for its subject. */
   readonly keywords: readonly string[];
+  /** What other pages call it when they link to it. */
+  readonly linkTexts?: readonly string[];
   readonly sections: readonly Section[];
   /** Set for a chapter that has an article. Its `url` is the lab's, and its text the article's. */
   readonly articleUrl?: string;

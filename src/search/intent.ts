@@ -39,7 +39,10 @@ const NEEDS: readonly (readonly [wording: RegExp, need: Need])[] = [
   [anyOf('^what ?(?:is|are|s) (?!.*(?:wrong|caus|reason|fix|way|my ))\\w+'), 'definition'],
   [TROUBLE, 'fix'],
   [anyOf('how to, how (?:do|can|should) (?:i|we|you), steps, procedure, way to'), 'procedure'],
-  [anyOf('what exactly, eli5, ^explain, difference, vs'), 'definition'],
+  [
+    anyOf('what exactly, eli5, ^explain, differ\\w*, vs, versus, relat(?:e[sd]?|ion\\w*)'),
+    'definition',
+  ],
   [anyOf('^(?:how|why|where|what|which|who|can|does|do|is|are|should|will)'), 'explanation'],
 ];
 const LAB = anyOf(`

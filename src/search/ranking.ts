@@ -62,6 +62,7 @@ const WEIGHTS = {
   keyword: 0.8,
   heading: 0.7,
   description: 0.5,
+  linkText: 0.3,
   document: 1,
   section: 0.8,
   phrase: 0.8,
@@ -93,7 +94,7 @@ export function rank(concepts: readonly Concept[], intent: Intent, corpus: Corpu
     .filter(({ id }) => query.some(({ documents }) => documents.has(id)))
     .map((document) => matchDocument(document, query, intent))
     .sort((a, b) => b.score - a.score);
-  const pinned = findPinned(concepts, intent, corpus);
+  const pinned = findPinned(concepts, intent, corpus, matches[0]?.document);
   if (!pinned) return matches;
   const { document, section, index } = pinned;
   const others = matches.filter((match) => match.document !== document);
@@ -103,26 +104,50 @@ export function rank(concepts: readonly Concept[], intent: Intent, corpus: Corpu
 /**
  * The result that has its place whatever its score. A glossary entry is too short to outscore the
  * pages on its term, and a cry for help has no words worth matching.
+ * @param top the document with the best score
  */
-function findPinned(query: readonly Concept[], intent: Intent, corpus: Corpus): Pinned | undefined {
+function findPinned(
+  query: readonly Concept[],
+  intent: Intent,
+  corpus: Corpus,
+  top: SearchDocument | undefined,
+): Pinned | undefined {
   const ofKind = (kind: Kind) => corpus.documents.filter(({ source }) => source.kind === kind);
   if (intent.isCryForHelp) {
     const page = ofKind('Troubleshooting')[0]?.source;
-    return (
-      page && { document: page, section: page.sections.find(({ anchor }) => anchor), index: 0 }
-    );
+    const section = page?.sections.find(({ anchor }) => anchor);
+    return page && { document: page, section, index: 0 };
   }
   if (intent.need !== 'definition' || intent.wantsLab) return undefined;
+
   const entries = ofKind('Glossary')
     .filter(({ title }) => title.terms.every((term) => hasTerm(query, term)))
     .sort((a, b) => scoreName(b.title, query) - scoreName(a.title, query));
-  const [best] = entries;
   const words = query.filter((concept) => !concept.isFiller && !concept.isJoined);
-  const areEnough = (some: readonly IndexedDocument[]): boolean =>
-    words.every((word) => some.some(({ title }) => strengthIn(title, word) === 1));
-  if (!best || !areEnough(entries)) return undefined;
-  // A page that compares two terms is a better answer than the definition of either.
-  return { document: best.source, section: undefined, index: areEnough([best]) ? 0 : 2 };
+  const countWords = (fields: readonly Field[]): number =>
+    words.filter((word) => fields.some((field) => strengthIn(field, word) === 1)).length;
+  const pin = ({ source }: IndexedDocument, index: number): Pinned => ({
+    document: source,
+    section: undefined,
+    index,
+  });
+  const [best] = entries;
+  if (!best || countWords(entries.map(({ title }) => title)) < words.length) return undefined;
+  if (countWords([best.title]) === words.length) return pin(best, 0);
+
+  // Of two terms, the definition that mentions the other says how they relate.
+  const countMentions = ({ sections, title }: IndexedDocument): number =>
+    countWords([title, ...sections.map(({ text }) => text)]);
+  const [relating] = entries.toSorted((a, b) => countMentions(b) - countMentions(a));
+  // A page that compares them is a better answer.
+  const page = corpus.documents.find(({ source }) => source === top);
+  return pin(relating!, page && isComparison(page, query) ? 2 : 0);
+}
+
+function isComparison(page: IndexedDocument, query: readonly Concept[]): boolean {
+  const { keywords, sections, source, title } = page;
+  const names = [title, ...keywords, ...sections.map(({ heading }) => heading)];
+  return / (?:or|vs\.?) /.test(source.title) || names.some((name) => isSameName(name, query));
 }
 
 function hasTerm(query: readonly Concept[], term: string): boolean {
@@ -145,17 +170,19 @@ function mergeScores({ terms }: Concept, scoreTerm: (term: string) => Scores): S
 }
 
 function matchDocument(document: IndexedDocument, query: readonly Wanted[], intent: Intent): Match {
-  const { description, id, keywords, sections, source, title } = document;
+  const { description, id, keywords, linkTexts, sections, source, title } = document;
   const inNames = query.map((concept) =>
     Math.max(
       WEIGHTS.title * strengthIn(title, concept),
       WEIGHTS.description * strengthIn(description, concept),
       ...keywords.map((keyword) => WEIGHTS.keyword * strengthIn(keyword, concept)),
+      ...linkTexts.map((text) => WEIGHTS.linkText * strengthIn(text, concept)),
     ),
   );
   const wholeName = Math.max(
     WEIGHTS.title * scoreName(title, query),
     ...keywords.map((keyword) => WEIGHTS.keyword * scoreName(keyword, query)),
+    ...linkTexts.map((text) => WEIGHTS.linkText * scoreName(text, query)),
   );
   const scoreSection = (section: IndexedSection | undefined): number => {
     const strengths = query.map((concept, at) => {
@@ -201,7 +228,8 @@ function matchDocument(document: IndexedDocument, query: readonly Wanted[], inte
   const weight = weighKind(source.kind, intent) * (isKeyword ? KEYWORD_FACTOR : 1);
   return {
     document: source,
-    section: isAboutTitle ? undefined : best?.section.source,
+    // A quick answer opens with its answer, and its sections are mostly the exceptions.
+    section: isAboutTitle || source.kind === 'Answer' ? undefined : best?.section.source,
     score: score * weight,
   };
 }

@@ -72,6 +72,8 @@ lose, lost, loss
 hang, hung
 die, dead, died, dying, death
 defragment, defrag
+component, building block, made of, made up of, consist of, moving part
+remove, get rid of
 init, initialize, initialise
 practice, practise
 two, 2
@@ -88,10 +90,15 @@ unreachable, inaccessible, unavailable, unresponsive
 external, outside, separate, dedicated
 stuck, hang, frozen, freeze, forever
 slow, latency, throttle
+component, part, piece
 delete, remove
+remove, decommission, retire
+replace, swap
 add, join
+add, grow, expand, bigger
 create, build, setup, install, bootstrap
 restore, recover
+restore, rollback, revert, undo
 backup, snapshot
 renew, rotate, regenerate, refresh, extend
 upgrade, update
@@ -139,7 +146,7 @@ keep stay anymore now new one only other same between inside within up out not n
 message following existing simple recommended vs versus due bug cause support automatically
 manually properly define definition term eli5 suddenly randomly sometimes often constantly anyway
 safely official document approach idea ok fine least take took return something lab
-difference
+difference differ relate relation relationship
 `
   .trim()
   .split(/\s+/);

@@ -70,7 +70,7 @@ function readShortTitles(root: HTMLElement): string[] {
 }
 
 /** Drawings are half of the markup, and search leaves them out, like the `skipped` tags. */
-function parsePage(html: string, skipped: readonly string[] = []): HTMLElement {
+export function parsePage(html: string, skipped: readonly string[] = []): HTMLElement {
   const dropped = Object.fromEntries(['style', 'svg', ...skipped].map((tag) => [tag, false]));
   const blockTextElements = { script: true, ...dropped };
   return parse(html, { blockTextElements, parseNoneClosedTags: true });

@@ -3,6 +3,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { withoutArticle } from '../../../src/curriculum/article-path.ts';
 import { INDEX_FILE, type SearchDocument } from '../../../src/search/documents.ts';
 import { urlOfFile, dist, listFiles } from '../built-site.mjs';
+import { readBase } from '../site-base.mjs';
+import { addLinkTexts } from './link-texts.ts';
 import { readDocuments } from './page-documents.ts';
 
 /** It ends in `/`. */
@@ -16,7 +18,11 @@ function readSiteDocuments(): SearchDocument[] {
     const chapter = withoutArticle(address);
     (chapter === address ? pages : articles).set(chapter, readFileSync(site + file, 'utf8'));
   }
-  return [...pages].flatMap(([url, html]) => readDocuments(url, html, articles.get(url)));
+  const documents = [...pages].flatMap(([url, html]) =>
+    readDocuments(url, html, articles.get(url)),
+  );
+  const texts = [...pages].map(([url, html]) => articles.get(url) ?? html);
+  return addLinkTexts(documents, texts, readBase());
 }
 
 writeFileSync(site + INDEX_FILE, JSON.stringify(readSiteDocuments()));

@@ -7,6 +7,7 @@ type Question = readonly [query: string, pages: string];
 export const firstResults: readonly Question[] = [
   ['what does kube-proxy do', '/proxy/ /reference/kube-proxy/'],
   ['stacked or external?', '/reference/choosing-a-topology/'],
+  ['What are the parts of a Kubernetes cluster', '/reference/components/ /start/'],
   ['restore etcd', '/reference/runbooks/'],
   ['etcd does not start after IP change', '/reference/etcd/'],
   ['etcd corrupt after power failure', '/reference/etcd/'],

@@ -84,6 +84,22 @@ describe('what a query wants', () => {
   });
 
   test.each([
+    ['pod vs node', 'pod'],
+    ['how are nodes and pods related', 'pod'],
+    ['kubelet vs kubectl', 'kubectl'],
+  ])('“%s” starts with the definition that mentions the other term', (query, entry) => {
+    expect(findUrls(query)[0]).toBe(`/glossary/#${entry}`);
+  });
+
+  test('a quick answer opens at its answer, whichever of its sections matches', () => {
+    const answers = documents.filter(({ kind }) => kind === 'Answer');
+    const queries = answers.flatMap(({ sections }) => sections.map(({ heading }) => heading));
+    const found = queries.flatMap(findUrls).filter((url) => url.startsWith('/answers/'));
+    expect(found.length).toBeGreaterThan(answers.length);
+    expect(found.filter((url) => url.includes('#'))).toEqual([]);
+  });
+
+  test.each([
     ['what happens when a node dies', '/answers/dead-node/'],
     ['will my app stay up if the control plane crashes', '/answers/control-plane-down/'],
     ['how does traffic get from a Service to a pod', '/answers/request-to-pod/'],
