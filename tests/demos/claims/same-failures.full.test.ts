@@ -71,6 +71,7 @@ test('both survive one node or two API servers, but not their load balancer', as
 test('less frequent health checks make an outage longer', async () => {
   claims('With a check every 2 seconds, a stopped API server causes errors for about 5 seconds.');
   claims('With one every 10 seconds, they last up to 30.');
+  claims('These counts are without option redispatch');
   claims('(inter in /etc/haproxy/haproxy.cfg on lb)');
   const run = await open('stacked-failures');
   const stopServer = (seconds: number): number => {
@@ -80,6 +81,9 @@ test('less frequent health checks make an outage longer', async () => {
     countErrors(run, 'api-1');
     return errors;
   };
+  expect(shell(run, 'ssh lb cat /etc/haproxy/haproxy.cfg').output).not.toMatch(
+    /^\s*option\s+redispatch/m,
+  );
   const often = stopServer(7);
   use(run, 'checks-10');
   expect(shell(run, 'ssh lb cat /etc/haproxy/haproxy.cfg').output).toContain('inter 10s fall 3');
