@@ -11,7 +11,16 @@ export function findLinkedEdit(hash: string): { id: string; packed: string } | u
 /** Such a fragment is no element's id, so the browser doesn't scroll to it. */
 export function scrollToLinkedEdit(): void {
   const linked = findLinkedEdit(location.hash);
+  if (linked) scrollToPart(document.getElementById(linked.id), 'start');
+}
+
+/** A link's note and edit make a figure taller, which can push its button off a phone's screen. */
+export function revealButton(root: HTMLElement): void {
+  scrollToPart(root.querySelector('.q-figure-bar'), 'nearest');
+}
+
+function scrollToPart(part: Element | null, block: ScrollLogicalPosition): void {
   // In a frame, this would scroll someone else's page.
-  if (!linked || document.documentElement.hasAttribute('data-embed')) return;
-  document.getElementById(linked.id)?.scrollIntoView({ behavior: 'instant' });
+  if (document.documentElement.hasAttribute('data-embed')) return;
+  part?.scrollIntoView({ behavior: 'instant', block });
 }

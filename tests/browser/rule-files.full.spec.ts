@@ -23,11 +23,18 @@ test('a playground’s rule is edited, refused, restored and brought back', asyn
   const message = 'quorum(3) returned 0, but it has to return a whole number from 1 to 3.';
   await expect(notes).toContainText(`the original is deciding. Line 2: ${message}`);
   await expect(pane.locator('.cm-problem-line')).toHaveText('return 0;');
-  await expect(pane.locator('.cm-problem')).toHaveText(message);
+  await expect(pane.locator('.cm-problem-line')).toHaveAttribute('data-problem', message);
+  await pane.locator('.cm-problem-line').click();
+  await editor.press('End');
+  await editor.press('Shift+Home');
+  await editor.pressSequentially('return 9;');
+  await expect(editor.locator('.cm-line').nth(1), 'it keeps its line break').toHaveText(
+    'return 9;',
+  );
 
   await save('return members;');
   await expect(notes).toContainText('The rule in quorum.ts was changed');
-  await expect(pane.locator('.cm-problem')).toHaveCount(0);
+  await expect(pane.locator('.cm-problem-line')).toHaveCount(0);
   await expect(notes.getByRole('link')).toHaveAttribute('href', /\/rules\/#quorum$/);
 
   await notes.getByRole('button', { name: 'Restore the original' }).click();

@@ -3,10 +3,11 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { ruleCatalogue, withReturn } from '../../labs/rules/catalogue.ts';
 import { readRuleFiles } from '../../labs/rules/files.ts';
+import { writeRuleLink } from '../../src/demos/rule/rule-link.ts';
 import { readLink, readMark } from '../../src/lab/session/records/lab-link.ts';
 import { sampled } from '../sampling.ts';
 import { actionOf, BOOT, chooseFromMenu, findPhoneFlaws, finishMove } from './demo-page.ts';
-import { LAPTOP, PHONE, textOf, watchSimulator } from './demo-page.ts';
+import { LAPTOP, PHONE, SHORT_PHONES, textOf, watchSimulator } from './demo-page.ts';
 import { expect, test } from './fixtures.ts';
 
 const ID = 'demo-rule-quorum';
@@ -78,11 +79,19 @@ test('an edit gets its error at its line, runs, and outlives a reload and a rest
   await page.reload();
   await expect(editorOf(figure)).toContainText('return members -;');
   await editorOf(figure).press('ControlOrMeta+Enter');
-  await expect(editorOf(figure).locator('[data-faulty]')).toHaveText('return members -;', BOOT);
-  await expect(editorOf(figure).locator('.q-rule-problem')).toContainText('Not applied');
+  const faulty = editorOf(figure).locator('.cm-problem-line');
+  await expect(faulty).toHaveText('return members -;', BOOT);
+  await expect(faulty).toHaveAttribute('data-problem', /^Not applied/);
   await expect(page.locator('.q-announcer')).toContainText('Line 4. Not applied');
 
-  await replaceText(page, figure, returning('members'));
+  await faulty.click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+Home');
+  await page.keyboard.type('return members;');
+  await expect(figure, 'it keeps its line break').toHaveAttribute(
+    'data-edit',
+    returning('members'),
+  );
   await buttonOf(figure, 'Run').click();
   const call = pane.locator('samp');
   await expect(call).toHaveText('quorum(3) → 3');
@@ -138,6 +147,21 @@ test('a link and an embed run their edit, and leave the reader’s own alone', a
   await page.goto(link.slice(0, -9));
   await expect(pane).toContainText('The edit in this link is damaged');
   await expect(editorOf(figure)).toContainText('mine');
+});
+
+test('on a phone, a link shows the button, and a call leaves a one-line rule its width', async ({
+  page,
+}) => {
+  const source = 'export function quorum(n) { return n; }';
+  const link = await writeRuleLink('/rules/', ID, source);
+  await page.setViewportSize(SHORT_PHONES[0]!);
+  await page.goto('text' in link ? link.text : link.error);
+  const figure = page.locator(`#${ID}`);
+  await expect(paneOf(figure).locator('samp')).toHaveText('quorum(3) → 3', BOOT);
+  await expect.soft(actionOf(figure)).toBeInViewport({ ratio: 1 });
+  const line = (await paneOf(figure).locator('ins').boundingBox())!;
+  const call = (await paneOf(figure).locator('samp').boundingBox())!;
+  expect(line.height, 'both have one line').toBeCloseTo(call.height, 0);
 });
 
 sampled(test)(

@@ -5,12 +5,13 @@
 import { h, render } from 'preact';
 import type { FigureRule } from '../../../labs/host/protocol/figure.ts';
 import type { RuleName } from '../../../labs/rules/index.ts';
+import type { LineProblem } from '../../lab/files/line-problem.ts';
 import { announce } from '../../ui/announce.ts';
 import { load } from '../../ui/loading/report.ts';
 import { setText } from '../../ui/translation/original-text.ts';
 import RuleCode, { formatProblem } from '../draw/RuleCode.tsx';
-import { findLinkedEdit } from '../linked-edit.ts';
-import type { LineError, RuleEditor } from './rule-editor.ts';
+import { findLinkedEdit, revealButton } from '../linked-edit.ts';
+import type { RuleEditor } from './rule-editor.ts';
 import { RuleEdits } from './rule-edits.ts';
 import { readRuleLink, RULE_LENGTH_MAX } from './rule-link.ts';
 
@@ -37,6 +38,8 @@ export class RulePane {
   /** The editor closes once the cluster has accepted this text. */
   #awaited: string | undefined;
   #linkError: string | undefined;
+  /** Where on the screen a link has put the figure, until the cluster answers its edit. */
+  #linkedTop: number | undefined;
 
   constructor(root: HTMLElement, name: RuleName, runner: RuleRunner) {
     this.#root = root;
@@ -70,6 +73,7 @@ export class RulePane {
       if (isAccepted) this.#closeEditor('action');
     }
     this.#draw();
+    if (!isPending) this.#maybeRevealAgain();
   }
 
   /** It hears of each of the figure's tools before the player does. */
@@ -139,6 +143,7 @@ export class RulePane {
       this.#linkError = outcome.error;
       announce(outcome.error, 'reply');
       this.#draw();
+      revealButton(this.#root);
       return false;
     }
     this.#linkError = undefined;
@@ -146,7 +151,17 @@ export class RulePane {
     this.#closeEditor('edit');
     this.#runner.dropEdit();
     this.#runner.runEdit(outcome.text);
+    revealButton(this.#root);
+    this.#linkedTop = this.#root.getBoundingClientRect().top;
     return true;
+  }
+
+  /** The answer can add a call or a problem. A reader who has scrolled since is left alone. */
+  #maybeRevealAgain(): void {
+    const top = this.#linkedTop;
+    if (top === undefined) return;
+    this.#linkedTop = undefined;
+    if (Math.abs(this.#root.getBoundingClientRect().top - top) < 1) revealButton(this.#root);
   }
 
   /** Once the link's edit is gone from the figure, a reload mustn't bring it back. */
@@ -192,7 +207,7 @@ export class RulePane {
     if (hadFocus) this.#find(`[data-tool=${next}]`).focus({ preventScroll: true });
   }
 
-  #report(error: LineError): void {
+  #report(error: LineProblem): void {
     const { line, message } = error;
     this.#editor?.showError(error);
     announce(line === undefined ? message : `Line ${line}. ${message}`, 'reply');

@@ -1,30 +1,16 @@
 // Shows a message below the line that it's about. It's always visible, since a phone can't hover.
+// It's generated content of that line: CodeMirror 6.44 drops the line break after a block widget
+// when it reads typed text back from the DOM.
 import { StateEffect, StateField, type Text } from '@codemirror/state';
-import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
+import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 
 export interface LineProblem {
   readonly message: string;
   /** Counted from 1. Without it, the message goes below the first line. */
-  readonly line?: number;
+  readonly line?: number | undefined;
 }
 
-const setProblem = StateEffect.define<LineProblem | undefined>();
-
-class Message extends WidgetType {
-  readonly #text: string;
-
-  constructor(text: string) {
-    super();
-    this.#text = text;
-  }
-
-  override toDOM(): HTMLElement {
-    const element = document.createElement('div');
-    element.className = 'cm-problem';
-    element.textContent = this.#text;
-    return element;
-  }
-}
+export const setProblem = StateEffect.define<LineProblem | undefined>();
 
 const field = StateField.define<DecorationSet>({
   create: () => Decoration.none,
@@ -40,8 +26,10 @@ const field = StateField.define<DecorationSet>({
 export const lineProblems = [
   field,
   EditorView.theme({
-    '.cm-problem, .cm-problem-line': { background: 'var(--q-bad-soft)' },
-    '.cm-problem': {
+    '.cm-problem-line': { background: 'var(--q-bad-soft)' },
+    '.cm-problem-line::after': {
+      content: 'attr(data-problem)',
+      display: 'block',
       padding: '0.15em 0.5em',
       borderInlineStart: '3px solid var(--q-bad)',
       whiteSpace: 'normal',
@@ -57,15 +45,10 @@ export function showLineProblem(view: EditorView, problem: LineProblem | undefin
 }
 
 function decorate(text: Text, problem: LineProblem): DecorationSet {
-  const { from, to } = lineOf(text, problem);
-  const widget = new Message(problem.message);
-  const marks = [
-    Decoration.line({ class: 'cm-problem-line' }).range(from),
-    Decoration.widget({ widget, block: true, side: 1 }).range(to),
-  ];
-  return Decoration.set(marks, true);
+  const attributes = { class: 'cm-problem-line', 'data-problem': problem.message };
+  return Decoration.set(Decoration.line({ attributes }).range(lineOf(text, problem).from));
 }
 
-function lineOf(text: Text, { line = 1 }: LineProblem): { from: number; to: number } {
-  return text.line(Math.min(line, text.lines));
+function lineOf(text: Text, { line = 1 }: LineProblem): { from: number } {
+  return text.line(Math.max(1, Math.min(line, text.lines)));
 }
