@@ -7,6 +7,9 @@ export const SHORT_PHONES = [
   { width: 360, height: 640 },
   { width: 375, height: 553 },
 ];
+/** A phone on its side, and a small one. */
+export const LANDSCAPE = { width: 844, height: 390 };
+export const SMALL_LANDSCAPE = { width: 667, height: 375 };
 export const LAPTOP = { width: 1366, height: 768 };
 /** For a result that needs the live cluster. */
 export const BOOT = { timeout: 60_000 };

@@ -1,9 +1,9 @@
-// Figures where things are tight: on a short phone, and on a connection that drops.
+// Figures where things are tight: on a short phone, on one that's on its side, and on a connection that drops.
 import type { Locator, Page } from '@playwright/test';
 import { readPages } from '../../scripts/build/built-site.mjs';
 import { sampled } from '../sampling.ts';
 import { actionOf, BOOT, findPhoneFlaws, finishMove, SHORT_PHONES } from './demo-page.ts';
-import { textOf, toolOf } from './demo-page.ts';
+import { LANDSCAPE, SMALL_LANDSCAPE, textOf, toolOf } from './demo-page.ts';
 import { expect, test } from './fixtures.ts';
 
 const withFigures = readPages()
@@ -11,6 +11,9 @@ const withFigures = readPages()
   .map(({ address }) => address);
 /** These have the tallest figure of each kind. */
 const TALLEST = ['/start/', '/rules/', '/answers/dead-node/', '/answers/request-to-pod/'];
+/** With text of 12 px, their pictures alone are taller than a small phone on its side. */
+const TOO_TALL_WHEN_SMALL =
+  /^demo-(controllers-off|scheduler-off|single-control-plane|apply|apply-without-scheduler|reconcile)$/;
 /** A chapter shows one page at a time. */
 const CHAPTER_PAGES: Readonly<Record<string, string>> = { '/external/': '#side-by-side' };
 
@@ -28,7 +31,9 @@ function listCoveredParts(root: HTMLElement): string[] {
 }
 
 for (const address of sampled(withFigures, { ci: TALLEST })) {
-  test(`each figure on ${address} fits a short phone with its button`, async ({ page }) => {
+  test(`each figure on ${address} fits a phone either way up, with its button`, async ({
+    page,
+  }) => {
     await page.goto(address + (CHAPTER_PAGES[address] ?? ''));
     await page.evaluate(() => document.fonts.ready);
     const flaws: string[] = [];
@@ -36,9 +41,15 @@ for (const address of sampled(withFigures, { ci: TALLEST })) {
       await figure.scrollIntoViewIfNeeded();
       await expect(figure).toHaveAttribute('data-state', 'open');
     }
-    for (const viewport of SHORT_PHONES) {
+    for (const viewport of [...SHORT_PHONES, LANDSCAPE, SMALL_LANDSCAPE]) {
       await page.setViewportSize(viewport);
       for (const figure of await page.locator('[data-demo]').all()) {
+        const id = (await figure.getAttribute('id'))!;
+        if (viewport === SMALL_LANDSCAPE && TOO_TALL_WHEN_SMALL.test(id)) {
+          await figure.evaluate((root) => root.scrollIntoView({ behavior: 'instant' }));
+          await expect(actionOf(figure)).toBeInViewport({ ratio: 1 });
+          continue;
+        }
         const found = [
           ...(await figure.evaluate(listCoveredParts)),
           ...(await findPhoneFlaws(figure)),
