@@ -26,7 +26,7 @@ export interface Demo {
   readonly draws: DemoView;
   /**
    * The rule that stands beside the picture. Once the reader has edited it, the button goes round
-   * the moves of `trial`, which can be repeated on any cluster.
+   * the moves of `trial`, which start from the cluster at rest and can be repeated.
    */
   readonly rule?: { readonly name: RuleName; readonly trial: readonly Move[] };
   /** Goes with `rule`. */
@@ -42,8 +42,8 @@ export interface Demo {
 }
 
 export interface Measures {
-  /** Whether a call of the rule is about what the picture shows. */
-  readonly isShown: (call: RuleCall) => boolean;
+  /** Whether a call of the rule is about what the picture shows, given the last one that was. */
+  readonly isShown: (call: RuleCall, previous: RuleCall | undefined) => boolean;
   /** The etcd key that the demo's writes go to. */
   readonly key?: string;
 }

@@ -15,12 +15,16 @@ export interface Trial {
 export interface TrialEvent {
   /**
    * A pod was 'created' by a controller, and then perhaps 'deleted', or 'rejected' by its kubelet.
-   * In a 'false-alarm', a node that was sending heartbeats was marked NotReady.
+   * In a 'false-alarm', a node that was sending heartbeats was marked NotReady. One that had lost
+   * power was 'detected'. A standby controller manager 'took-over' when none was leading.
    */
-  readonly kind: 'created' | 'deleted' | 'rejected' | 'restarted' | 'false-alarm';
+  readonly kind:
+    'created' | 'deleted' | 'rejected' | 'restarted' | 'false-alarm' | 'detected' | 'took-over';
   /** The controller's for 'created', and otherwise the node. A deleted pod has none. */
   readonly host?: string;
   readonly seconds: number;
+  /** For 'detected' and 'took-over': the whole seconds since the failure. */
+  readonly delaySeconds?: number;
 }
 
 export interface Write {

@@ -37,7 +37,8 @@ const DETOURS: Readonly<Record<string, readonly (number | string)[]>> = {
 const EDITS: Readonly<Record<string, Readonly<Record<string, readonly (number | string)[]>>>> = {
   'rule-backends': { 'server.passesChecks || false': ['off', 16, 'on', 2] },
   'rule-stale': { true: ['edit', 7] },
-  'rule-quorum': { 2: ['write', 7, 'repair', 3], members: ['write', 8] },
+  'rule-quorum': { 2: ['write', 7, 'repair', 3], members: ['write', 8], '1 +': [1] },
+  'rule-lease': { 'sinceRenewal >= 5': ['stop', 12], false: ['stop', 121] },
 };
 
 const recorded = new Set<string>();

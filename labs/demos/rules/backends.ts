@@ -27,7 +27,7 @@ export const backends: Demo = {
   setup: ['kubectl get nodes'],
   controls: [powerOff, powerOn, change],
   experiment: [press(powerOff), press(change)],
-  rule: { name: 'backends', trial: [press(powerOn), press(powerOff)] },
+  rule: { name: 'backends', trial: [press(powerOff), press(powerOn)] },
   measures: { isShown: ({ args }) => (args[0] as { name: string }).name === HOST },
   draws: { type: 'balancer', traffic: ['api'] },
   monitors: ['api'],

@@ -26,7 +26,7 @@ export const endpoints: Demo = {
   setup: deployShop(2, READINESS_PROBE),
   controls: [breakPod, fixPod, change],
   experiment: [press(breakPod), press(change)],
-  rule: { name: 'endpoints', trial: [press(fixPod), press(breakPod)] },
+  rule: { name: 'endpoints', trial: [press(breakPod), press(fixPod)] },
   measures: {
     isShown: ({ args, subject }) =>
       subject.includes('shop') && (args[0] as { node: string }).node === NODE,

@@ -32,7 +32,7 @@ export const fit: Demo = {
   setup: deployShop(2, REQUESTS),
   controls: [more, fewer, change],
   experiment: [press(more), press(change)],
-  rule: { name: 'fit', trial: [press(fewer), press(more)] },
+  rule: { name: 'fit', trial: [press(more), press(fewer)] },
   // The scheduler also counts a pod that's about to be rejected, which the picture leaves out.
   measures: { isShown: ({ args }) => args[0] === MILLICORES && (args[1] as number) >= 0 },
   draws: { type: 'capacity', traffic: ['bind'], podMillicores: MILLICORES },

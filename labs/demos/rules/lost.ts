@@ -1,4 +1,5 @@
-import { between, none, some } from '../../observers/account/facts.ts';
+import { between, none, select, some } from '../../observers/account/facts.ts';
+import type { Scene } from '../../observers/scene-shape.ts';
 import { nodeIsReady } from '../common-facts.ts';
 import type { Button, Demo } from '../demo.ts';
 import { deployShop } from '../shop.ts';
@@ -24,6 +25,16 @@ const change = changeButton('lost');
 const falseAlarms = (min: number) =>
   between(min, Infinity, 'event', { kind: 'false-alarm', host: HEALTHY });
 const isOff = some('host', { name: FAILING, isOn: false });
+const DETECTED = { kind: 'detected', host: FAILING } as const;
+
+function describeDetection(scene: Scene): string {
+  const { delaySeconds } = select(scene, 'event', DETECTED)[0]!;
+  const isEdited = select(scene, 'changedRule', { name: 'lost' }).length > 0;
+  const rest = isEdited
+    ? 'The original rule waits for 50 s without a heartbeat.'
+    : 'Healthy worker-1 is still Ready.';
+  return `**worker-2 was marked NotReady ${delaySeconds} s after it lost power.** ${rest}`;
+}
 
 export const lost: Demo = {
   id: 'rule-lost',
@@ -32,10 +43,13 @@ export const lost: Demo = {
   setup: deployShop(2),
   controls: [powerOff, powerOn, change],
   experiment: [press(powerOff), press(change)],
-  rule: { name: 'lost', trial: [press(powerOn), press(powerOff)] },
+  rule: { name: 'lost', trial: [press(powerOff), press(powerOn)] },
   measures: {
-    // The original's story is the node that fails. An edit's is the one that doesn't.
-    isShown: ({ line, subject }) => subject === (line === undefined ? FAILING : HEALTHY),
+    // The story is the node that fails, until a rule gives up on the one that doesn't.
+    isShown: ({ result, subject }, previous) => {
+      if (previous?.subject === HEALTHY) return subject === HEALTHY;
+      return subject === FAILING || (subject === HEALTHY && result === true);
+    },
   },
   draws: { type: 'heartbeats', traffic: ['heartbeat'] },
   phases: [
@@ -53,6 +67,10 @@ export const lost: Demo = {
       asserts: [isOff, nodeIsReady(FAILING, true)],
       text: '**worker-2’s heartbeats have stopped**, but the node controller still counts it as Ready.',
     }),
+    {
+      asserts: [some('event', DETECTED), nodeIsReady(HEALTHY, true)],
+      text: describeDetection,
+    },
     {
       asserts: [isOff, nodeIsReady(FAILING, false), nodeIsReady(HEALTHY, true)],
       text: '**worker-2 is marked NotReady**, and worker-1 is still Ready.',

@@ -78,8 +78,12 @@ export const quorum: Demo = {
       text: '**Neither write was saved**, because neither side had a quorum.',
     },
     {
-      asserts: [isCut, none('write', {})],
+      asserts: [isCut, none('write', {}), some('changedRule', { name: 'quorum' })],
       text: '**etcd-3 is still cut off**, and the members now count by the new rule.',
+    },
+    {
+      asserts: [isCut, none('write', {})],
+      text: '**etcd-3 is still cut off**, and the members count by the original rule.',
     },
     {
       asserts: [isWhole, some('copy', { role: 'diverged' }), some('write', { isLost: true })],

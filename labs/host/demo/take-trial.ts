@@ -52,13 +52,14 @@ export function takeTrial(
         ...takeStages(state),
         counts: count('created'),
         deleted: select(scene, 'event', { kind: 'deleted' }).length,
+        ...(layout === 'leaders' && takeVacancy(run, state)),
       };
     case 'capacity':
       return { ...takeStages(state), ...takeWorkers(state), counts: count('rejected') };
     case 'restarts':
       return { restarts: takeRestarts(run, state) };
     case 'heartbeats':
-      return { counts: count('false-alarm'), ...takeSilence(run, state) };
+      return { counts: count('false-alarm'), ...takeSilence(run, state), ...takeDetection(state) };
     case 'service':
       return takeFailing(state);
     default:
@@ -81,6 +82,18 @@ function takeSilence({ meter }: DemoRun, { scene }: DemoState): FigureTrial {
   const awaited = select(scene, 'node', { name: call.subject, isOn: false, isReady: true });
   const seconds = Math.round(call.args[0] as number);
   return awaited.length > 0 && seconds > 0 ? { silence: { node: call.subject, seconds } } : {};
+}
+
+function takeDetection({ scene }: DemoState): FigureTrial {
+  const [detected] = select(scene, 'event', { kind: 'detected' });
+  return detected ? { detection: { node: detected.host!, seconds: detected.delaySeconds! } } : {};
+}
+
+function takeVacancy({ meter }: DemoRun, { scene }: DemoState): FigureTrial {
+  const seconds = meter!.leaderlessSeconds;
+  if (seconds !== undefined) return { vacancy: { seconds, isOver: false } };
+  const takeover = select(scene, 'event', { kind: 'took-over' }).at(-1);
+  return takeover ? { vacancy: { seconds: takeover.delaySeconds!, isOver: true } } : {};
 }
 
 function takeFailing({ scene }: DemoState): FigureTrial {

@@ -3,6 +3,7 @@ import type { EtcdView } from '../../cluster/etcd/index.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { baseName } from '../../cluster/machine/index.ts';
 import type { Measures, WriteAction } from '../../demos/demo.ts';
+import { select } from '../../observers/account/facts.ts';
 import type { ClientRequest } from '../../observers/clients/client-shape.ts';
 import { hasDiverged } from '../../observers/health/edited-quorum.ts';
 import { parseObject } from '../../observers/objects.ts';
@@ -24,6 +25,9 @@ export class TrialMeter {
   readonly #cluster: Cluster;
   readonly #measures: Measures;
   readonly #heartbeatsUs = new Map<string, number>();
+  /** By node, when it lost power. A failure can outlast the trial that caused it. */
+  readonly #offSinceUs = new Map<string, number>();
+  #leaderlessSinceUs: number | undefined;
   #startUs: number | undefined;
   #events: TrialEvent[] = [];
   #writes: readonly Write[] = [];
@@ -36,12 +40,17 @@ export class TrialMeter {
     this.#cluster = cluster;
     this.#measures = measures;
     cluster.kernel.rules.onCall = (call) => {
-      if (call.name === name && measures.isShown(call)) this.call = call;
+      if (call.name === name && measures.isShown(call, this.call)) this.call = call;
     };
   }
 
   get trial(): Trial {
     return { events: this.#events, writes: this.#writes, copies: this.#readCopies() };
+  }
+
+  /** For how long no controller manager has been leading. */
+  get leaderlessSeconds(): number | undefined {
+    return this.#countSecondsSince(this.#leaderlessSinceUs);
   }
 
   /** @param writes those that the trial is going to make */
@@ -84,25 +93,52 @@ export class TrialMeter {
   }
 
   /** Compares a scene with the one before it. */
-  update({ atUs, cluster }: Scene): void {
-    const { nodes = [], pods: allPods = [] } = cluster ?? {};
+  update(scene: Scene): void {
+    const { nodes = [], pods: allPods = [] } = scene.cluster ?? {};
     const pods = allPods.filter(({ namespace }) => namespace === 'default');
     const before = new Map(this.#pods.map((pod) => [identify(pod), pod]));
     for (const pod of pods) this.#comparePod(before.get(identify(pod)), pod);
     this.#countDeleted(pods);
-
-    for (const { isReady, name } of nodes) {
-      const wasReady = this.#nodes.some((node) => node.name === name && node.isReady);
-      const silenceUs = atUs - (this.#heartbeatsUs.get(name) ?? -Infinity);
-      const isHealthy = this.#cluster.machine(name).isOn && silenceUs < HEARTBEAT_OVERDUE_US;
-      if (wasReady && !isReady && isHealthy) this.#add('false-alarm', name);
-    }
+    for (const node of nodes) this.#compareNode(node, scene.atUs);
+    this.#compareLeader(scene);
     this.#pods = pods;
     this.#nodes = nodes;
   }
 
   get #seconds(): number {
     return (this.#cluster.kernel.nowUs - this.#startUs!) / SECOND;
+  }
+
+  #countSecondsSince(sinceUs: number | undefined): number | undefined {
+    if (sinceUs === undefined) return undefined;
+    return Math.round((this.#cluster.kernel.nowUs - sinceUs) / SECOND);
+  }
+
+  #compareNode({ isReady, name }: NodeState, atUs: number): void {
+    const { isOn } = this.#cluster.machine(name);
+    if (isOn) this.#offSinceUs.delete(name);
+    else if (!this.#offSinceUs.has(name)) this.#offSinceUs.set(name, atUs);
+
+    const wasReady = this.#nodes.some((node) => node.name === name && node.isReady);
+    if (isReady || !wasReady) return;
+    const silenceUs = atUs - (this.#heartbeatsUs.get(name) ?? -Infinity);
+    if (!isOn) this.#add('detected', name, this.#countSecondsSince(this.#offSinceUs.get(name)));
+    else if (silenceUs < HEARTBEAT_OVERDUE_US) this.#add('false-alarm', name);
+  }
+
+  #compareLeader(scene: Scene): void {
+    const [leader] = select(scene, 'component', {
+      name: 'kube-controller-manager',
+      role: 'leader',
+    });
+    if (leader === undefined) {
+      this.#leaderlessSinceUs ??= scene.atUs;
+      return;
+    }
+
+    const { leaderlessSeconds } = this;
+    if (leaderlessSeconds !== undefined) this.#add('took-over', leader.host, leaderlessSeconds);
+    this.#leaderlessSinceUs = undefined;
   }
 
   #comparePod(before: PodState | undefined, pod: PodState): void {
@@ -123,10 +159,15 @@ export class TrialMeter {
     for (let at = 0; at < uncounted; at++) this.#add('deleted');
   }
 
-  #add(kind: TrialEvent['kind'], host?: string): void {
+  #add(kind: TrialEvent['kind'], host?: string, delaySeconds?: number): void {
     if (this.#startUs === undefined) return;
     const seconds = Math.floor(this.#seconds * 10) / 10;
-    this.#events.push({ kind, seconds, ...(host !== undefined && { host }) });
+    this.#events.push({
+      kind,
+      seconds,
+      ...(host !== undefined && { host }),
+      ...(delaySeconds !== undefined && { delaySeconds }),
+    });
   }
 
   #readCopies(): Copy[] {

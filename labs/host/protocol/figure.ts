@@ -130,6 +130,10 @@ export interface FigureTrial {
   readonly replacedVersion?: string;
   /** How long the node controller thinks that a node has been silent, while it's still Ready. */
   readonly silence?: { readonly node: string; readonly seconds: number };
+  /** How long after losing power a node was marked NotReady. */
+  readonly detection?: { readonly node: string; readonly seconds: number };
+  /** For how long no controller manager has been leading, or was before a standby took over. */
+  readonly vacancy?: { readonly seconds: number; readonly isOver: boolean };
   /** The node of a pod that gets users' requests, and answers them with errors. */
   readonly failingNode?: string;
   /** The Deployment's replicas. */

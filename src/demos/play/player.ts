@@ -166,11 +166,8 @@ export class Player implements RuleRunner {
   get #trialMove(): Move | undefined {
     const moves = this.#edit?.moves;
     if (moves === undefined) return undefined;
-    const { experiment, rule } = this.#figure;
-    const { trial } = rule!;
-    // At rest there's nothing to repair, so the round begins as the experiment does.
-    const first = trial.findIndex(({ uses }) => uses.join() === experiment[0]!.uses.join());
-    return trial[(Math.max(0, first) + moves) % trial.length];
+    const { trial } = this.#figure.rule!;
+    return trial[moves % trial.length];
   }
 
   #makeTrialMove({ uses }: Move): void {

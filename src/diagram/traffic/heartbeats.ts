@@ -44,8 +44,9 @@ function drawRecord({ frame }: Panel, host: FigureHost, area: Rect): Box {
   const alarms = frame.trial!.counts![name] ?? 0;
   let status = alarms > 0 ? plural(alarms, 'false alarm') : 'heartbeat every 10 s';
   if (silentSinceUs !== undefined) status = 'no heartbeat';
-  const { silence } = frame.trial!;
+  const { detection, silence } = frame.trial!;
   if (silence?.node === name) status = `no heartbeat for ${silence.seconds} s`;
+  if (detection?.node === name) status = `noticed after ${detection.seconds} s`;
   const verdict = `${name}: ${isNotReady ? 'NotReady' : 'Ready'}`;
   const texts = stackLines(area, [
     { wording: [verdict], style: 'name', anchor: 'middle' },

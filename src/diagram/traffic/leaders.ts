@@ -2,6 +2,7 @@
 import type { ComponentState } from '../../../labs/host/protocol/protocol.ts';
 import { bottom, centerX, rect, splitColumns, type Rect } from '../shapes/geometry.ts';
 import type { Box } from '../shapes/shapes.ts';
+import type { TextVariants } from '../shapes/text.ts';
 import { describeComponent } from './parts/hosts.ts';
 import { combine, finish, idOf, listComponents } from './parts/panel.ts';
 import type { Panel, TrafficDrawing } from './parts/panel.ts';
@@ -18,7 +19,7 @@ export function drawLeaders(panel: Panel): TrafficDrawing {
     kind: 'object',
     icon: 'lease',
     name: [`Lease, held by ${panel.frame.lease!.holder}`],
-    status: isContested(panel) ? ['contested, so some renewals fail'] : undefined,
+    status: describeLease(panel),
     tone: 'normal',
   });
   const row = spanRow(panel, bottom(lease) + 34, MANAGER_HEIGHT);
@@ -37,6 +38,14 @@ export function drawLeaders(panel: Panel): TrafficDrawing {
     );
   });
   return finish(panel, { boxes: [lease] }, tray, ...managers);
+}
+
+function describeLease(panel: Panel): TextVariants | undefined {
+  if (isContested(panel)) return ['contested, so some renewals fail'];
+  const { vacancy } = panel.frame.trial!;
+  if (vacancy === undefined) return undefined;
+  const { isOver, seconds } = vacancy;
+  return [isOver ? `taken over after ${seconds} s` : `no leader for ${seconds} s`];
 }
 
 function isContested({ frame }: Panel): boolean {

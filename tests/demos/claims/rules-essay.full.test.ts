@@ -45,6 +45,7 @@ test.each(RULE_NAMES)('the section on %s links to the source that its rule model
 test('a dead API server keeps its share of the requests', async () => {
   const { changed, original } = await readResults('backends');
   says('one request in three fails');
+  says('our HAProxy leaves out option redispatch');
   expect(original.failedShare).toBe(0);
   expect(changed.failedShare).toBeCloseTo(1 / 3, 0.7);
 });
@@ -111,6 +112,7 @@ test('a container restarts far more often without a back-off', async () => {
 
 test('only some requests fail, and only once the unready pod gets traffic', async () => {
   const { changed, original } = await readResults('endpoints');
+  says("That alone doesn't prevent every error");
   says('a coin toss, although the healthy pod could have answered them all');
   expect(original.failedShare).toBe(0);
   expect(changed.failedShare).toBeGreaterThan(0.2);
@@ -124,6 +126,7 @@ test('a healthy node keeps being marked NotReady', async () => {
     expect.stringContaining(', 50)'),
     0,
   ]);
+  expect(original.trial.detection.seconds).toBeGreaterThanOrEqual(40);
   says(`marked NotReady ${sum(changed.trial.counts)} times in under half a minute`);
   expect(changed.seconds).toBeLessThan(30);
 });

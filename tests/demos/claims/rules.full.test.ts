@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
 import { findFigure } from '../../../labs/demos/index.ts';
+import type { TrafficView } from '../../../labs/demos/view.ts';
 import { openDemo } from '../../../labs/host/demo/figure.ts';
 import type { DemoRun } from '../../../labs/host/demo/index.ts';
 import { takeFrame } from '../../../labs/host/demo/take-frame.ts';
@@ -10,6 +11,7 @@ import { select } from '../../../labs/observers/account/facts.ts';
 import type { TrialEvent } from '../../../labs/observers/trial-shape.ts';
 import { withReturn } from '../../../labs/rules/catalogue.ts';
 import { readRuleFiles } from '../../../labs/rules/files.ts';
+import { drawTraffic } from '../../../src/diagram/traffic/index.ts';
 import { DemoPage } from '../demo-page.ts';
 import { replay } from '../live-frames.ts';
 import { claimsOfPage, open, podsIn, shell, use, watch } from './play.ts';
@@ -27,6 +29,24 @@ function frameOf(run: DemoRun): FigureFrame {
   return takeFrame(findFigure(run.demo.id), [run]);
 }
 
+/** All the words in the picture. */
+function readPicture(run: DemoRun): string {
+  const view = run.demo.draws as TrafficView;
+  const { boxes } = drawTraffic({ view, frame: frameOf(run).panels[0]!, controls: [], width: 326 });
+  return boxes.flatMap(({ texts }) => texts.map(({ text }) => text)).join('\n');
+}
+
+function edit(run: DemoRun, returns: string): void {
+  const original = readRuleFiles()[run.demo.rule!.name];
+  runPreloaded(run.use(EDIT_RULE, withReturn(original, returns)));
+}
+
+/** The button's first move after an edit. */
+function startTrial(run: DemoRun, seconds: number): void {
+  for (const control of run.demo.rule!.trial[0]!.uses) use(run, control);
+  watch(run, seconds);
+}
+
 const resultsOf = (run: DemoRun): string[] =>
   select(run.state.scene, 'write', {}).map(({ result }) => result);
 
@@ -36,6 +56,10 @@ test('ignoring the health checks sends requests to a dead API server', async () 
   expect(watch(run, 6).api).toBe(0);
   play(run, 'change', 1);
   expect(watch(run, 6).api).toBeCloseTo(1 / 3);
+
+  edit(run, 'false');
+  watch(run, 3);
+  expect(readPicture(run), 'two servers are healthy').toContain('sends to no server');
 });
 
 test('accepting every update loses an edit', async () => {
@@ -83,6 +107,26 @@ test('always taking the Lease makes three leaders, which create too many pods', 
   play(run, 'scale', 5);
   expect(countLeaders()).toBe(3);
   expect(count(run, 'created')).toBeGreaterThan(5);
+});
+
+test('the trial of the Lease times a takeover, which follows the edit', async () => {
+  claimsOfPage('rules')('try sinceRenewal >= 5. The button then stops the leader');
+  const run = await open('rule-lease');
+  for (const wait of [5, 15]) {
+    edit(run, `sinceRenewal >= ${wait}`);
+    startTrial(run, 0);
+    expect(frameOf(run).text).toContain('No controller manager leads');
+    watch(run, 2);
+    expect(readPicture(run)).toContain('no leader for 2 s');
+    watch(run, wait + 4);
+    const seconds = Number(/took over after (\d+) s/.exec(frameOf(run).text)?.[1]);
+    // The last renewal came before the stop, and a standby looks only every few seconds.
+    expect(seconds).toBeGreaterThanOrEqual(wait - 2);
+    expect(seconds).toBeLessThanOrEqual(wait + 6);
+    expect(readPicture(run)).toContain(`taken over after ${seconds} s`);
+    play(run, 'start', 3);
+    expect(frameOf(run).text).toContain('One controller manager leads');
+  }
 });
 
 test('counting only ready pods creates a surplus', async () => {
@@ -136,6 +180,30 @@ test('giving up after 4 seconds marks a healthy node NotReady', async () => {
   play(run, 'change', 30);
   const alarms = select(run.state.scene, 'event', { kind: 'false-alarm', host: 'worker-1' });
   expect(alarms.length).toBeGreaterThan(1);
+});
+
+test('the trial of a lost node times its detection, which follows the edit', async () => {
+  const run = await open('rule-lost');
+  edit(run, 'sinceHeartbeat > 20');
+  startTrial(run, 10);
+  expect(readPicture(run)).toMatch(/no heartbeat for \d+ s/);
+  watch(run, 20);
+  const { rule, text } = frameOf(run);
+  const seconds = Number(/NotReady (\d+) s after it lost power/.exec(text)?.[1]);
+  // Its last heartbeat came up to 10 seconds earlier, and the controller looks every 5.
+  expect(seconds).toBeGreaterThanOrEqual(10);
+  expect(seconds).toBeLessThanOrEqual(30);
+  expect(readPicture(run)).toContain(`noticed after ${seconds} s`);
+  expect(rule!.call!.text).toMatch(/^worker-2: .* true$/);
+});
+
+test('after a refused edit, the sentence doesn’t speak of a new rule', async () => {
+  const run = await open('rule-quorum');
+  play(run, 'write', 7);
+  edit(run, 'members');
+  expect(frameOf(run).text).toContain('the new rule');
+  edit(run, '1 +');
+  expect(frameOf(run).text).toContain('the original rule');
 });
 
 test('a reader’s edit shows its call, its problem and its undoing, and replays', async () => {
@@ -205,11 +273,14 @@ test.each([
   { id: 'rule-backends', returns: "server.name === 'cp-1'", control: 'off', says: /kubectl/ },
   { id: 'rule-endpoints', returns: '!pod.isReady', control: 'break', says: /shop is down/ },
   { id: 'rule-endpoints', returns: 'false', control: 'break', says: /traffic to no pod/ },
-])('$id reports an outage that a reader’s own edit causes', async (edit) => {
-  const run = await open(edit.id);
-  runPreloaded(run.use(EDIT_RULE, withReturn(run.ruleText, edit.returns)));
-  play(run, edit.control, 20);
-  expect(Object.values(run.status.verdicts)).toEqual(['fails']);
-  expect(frameOf(run).text).toMatch(edit.says);
-  expect(frameOf(run).text).toMatch(/fails|down/);
-});
+])(
+  '$id reports an outage that a reader’s own edit causes',
+  async ({ control, id, returns, says }) => {
+    const run = await open(id);
+    edit(run, returns);
+    play(run, control, 20);
+    expect(Object.values(run.status.verdicts)).toEqual(['fails']);
+    expect(frameOf(run).text).toMatch(says);
+    expect(frameOf(run).text).toMatch(/fails|down/);
+  },
+);

@@ -266,8 +266,8 @@ test('a live run looks back through its own frames, and then through the recordi
 });
 
 const trial = [
-  { uses: ['worker-1', 'worker-2'], label: 'Repair it' },
   { uses: [firstSwitch], label: 'Break it' },
+  { uses: ['worker-1', 'worker-2'], label: 'Repair it' },
 ];
 const editOf = (source: string): DemoAction => ({ action: 'use', control: EDIT_RULE, source });
 const listUses = (): DemoAction[] => page.sent.filter(({ action }) => action === 'use');

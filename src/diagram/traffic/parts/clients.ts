@@ -86,8 +86,11 @@ export function drawBalancer(panel: Panel, area: Rect): Box {
     return drawTiled(area, { ...box, status: [haproxy.status], tone: 'fault' });
 
   const used = listUsedHosts(panel);
-  if (used.length === 0)
-    return drawTiled(area, { ...box, status: ['no healthy server'], tone: 'degraded' });
+  if (used.length === 0) {
+    // An edited rule can turn down servers that pass their checks.
+    const reason = backends.some(({ isUp }) => isUp) ? 'sends to no server' : 'no healthy server';
+    return drawTiled(area, { ...box, status: [reason], tone: 'degraded' });
+  }
   const some = [
     used.join(used.length > 2 ? ', ' : ' and '),
     `${used.length} of ${backends.length}`,
