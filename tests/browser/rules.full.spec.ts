@@ -149,19 +149,27 @@ test('a link and an embed run their edit, and leave the reader’s own alone', a
   await expect(editorOf(figure)).toContainText('mine');
 });
 
-test('on a phone, a link shows the button, and a call leaves a one-line rule its width', async ({
-  page,
-}) => {
+test('on a phone, a call leaves a one-line rule its width', async ({ page }) => {
   const source = 'export function quorum(n) { return n; }';
   const link = await writeRuleLink('/rules/', ID, source);
   await page.setViewportSize(SHORT_PHONES[0]!);
   await page.goto('text' in link ? link.text : link.error);
   const figure = page.locator(`#${ID}`);
   await expect(paneOf(figure).locator('samp')).toHaveText('quorum(3) → 3', BOOT);
-  await expect.soft(actionOf(figure)).toBeInViewport({ ratio: 1 });
   const line = (await paneOf(figure).locator('ins').boundingBox())!;
   const call = (await paneOf(figure).locator('samp').boundingBox())!;
   expect(line.height, 'both have one line').toBeCloseTo(call.height, 0);
+});
+
+test('on a phone, a link’s edit opens with its button in view', async ({ page }) => {
+  const source = withReturn(readRuleFiles().backends, 'true');
+  const link = await writeRuleLink('/rules/', 'demo-rule-backends', source);
+  await page.route(/kubernetes-worker/, () => undefined);
+  await page.setViewportSize(SHORT_PHONES[1]!);
+  await page.goto('text' in link ? link.text : link.error);
+  const figure = page.locator('#demo-rule-backends');
+  await expect(paneOf(figure).locator('ins')).toBeInViewport();
+  await expect(actionOf(figure)).toBeInViewport({ ratio: 1 });
 });
 
 sampled(test)(
