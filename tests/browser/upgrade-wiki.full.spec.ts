@@ -13,8 +13,8 @@ const read = (release: string, file: string): string =>
 const SLOW = { timeout: 60_000 };
 
 /** What *Copy link* and *Embed* gave for each demo, in the first release that had it on a page. */
-const demos: { link: string; embed: string }[] = ['9e5be51b', '5019e672'].flatMap((release) =>
-  JSON.parse(read(release, 'demos.json')),
+const demos: { link: string; embed: string }[] = ['9e5be51b', '5019e672', '3f1ec5c42'].flatMap(
+  (release) => JSON.parse(read(release, 'demos.json')),
 );
 
 let server: Server;
@@ -79,7 +79,7 @@ function useReaderFrom(release: string): void {
   });
 }
 
-for (const release of ['aca8c186', 'c46381be', '0cdde624', '9e5be51b', '5019e672']) {
+for (const release of ['aca8c186', 'c46381be', '0cdde624', '9e5be51b', '5019e672', '3f1ec5c42']) {
   test.describe(`a wiki and a reader from ${release}`, () => {
     useReaderFrom(release);
 
@@ -199,6 +199,28 @@ test.describe('what is new in a wiki and a reader from 5019e672', () => {
     const { frame, terminal } = await openEmbed(page, '5019e672', 'playground', '?isolated');
     await expect(terminal).toContainText('toolbox', SLOW);
     expect(await frame.locator('html').evaluate(() => crossOriginIsolated)).toBe(true);
+  });
+});
+
+test.describe('what is new in a wiki and a reader from 3f1ec5c42', () => {
+  useReaderFrom('3f1ec5c42');
+
+  test('a Markdown lab without a pin finds its run', async ({ page }) => {
+    const { status, terminal } = await openEmbed(page, '3f1ec5c42', 'runbook');
+    await expect(status).toContainText(/markdown\/\w+: finished/, SLOW);
+    await expect(terminal).toContainText(/etcdctl put team platform\s*OK/);
+  });
+
+  test('an embedded figure has its edited rule', async ({ page }) => {
+    const { frame } = await openEmbed(page, '3f1ec5c42', 'rule');
+    await expect(frame.locator('#demo-rule-quorum')).toContainText('return 3;', SLOW);
+  });
+
+  test('a path’s link shows what was finished and checked off', async ({ page }) => {
+    await page.goto(`${wikiUrl()}/3f1ec5c42/none`);
+    await page.getByRole('link', { name: 'Your first week' }).click();
+    await expect(page.locator('.q-path-summary')).toContainText('2 of 4 done');
+    await expect(page.getByRole('checkbox', { name: 'Done: Our on-call handbook' })).toBeChecked();
   });
 });
 

@@ -1,4 +1,4 @@
-// The labs and links that a team made with 0.3.0 and 0.4.0, played on today's simulator.
+// The labs and links that a team made with 0.3.0 and later, played on today's simulator.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testLab } from '../../labs/host/markdown/test-lab.ts';
@@ -10,6 +10,7 @@ import { findFault } from '../../labs/lessons/kit/definition/check-lesson.ts';
 import { toLesson } from '../../labs/lessons/kit/teams/team.ts';
 import { readMarkdown, readSavedLab, replaySavedLab } from '../host/records/saved-lab.ts';
 import { run } from '../host/records/terminal.ts';
+import { lesson as declaredLesson } from './kept/3f1ec5c42/labs/silent-worker/lesson.ts';
 import { lesson } from './kept/9e5be51b/labs/silent-worker/lesson.ts';
 
 const wiki = readFileSync('tests/team/kept/9e5be51b/wiki.html', 'utf8');
@@ -28,6 +29,23 @@ test('a TypeScript lab keeps its generation and its focus, and can be solved', a
     playStep(session, id);
     expect(session.checkSteps()[at]!.state, id).toBe('passed');
   }
+});
+
+test('a lab with declared tasks keeps its generation, and can be solved', async () => {
+  const lab = toLesson('team/silent-worker', declaredLesson);
+  expect(findFault(lab)).toBe('');
+  const session = await openSession({ lesson: lab });
+  expect(session.cluster.topology.generation).toBe(9);
+  for (const { id } of lab.words.steps) playStep(session, id);
+  expect(session.checkSteps().map(({ state }) => state)).toEqual(['passed', 'passed']);
+});
+
+test('an unchanged Markdown file without a pin has the id of its reader’s progress', async () => {
+  const text = readFileSync('tests/team/kept/3f1ec5c42/runbooks/keys.md', 'utf8');
+  const { file } = readMarkdown({ name: 'keys', text });
+  const reader: unknown = JSON.parse(readFileSync('tests/team/kept/3f1ec5c42/reader.json', 'utf8'));
+  expect(reader).toHaveProperty([`quorate:progress:1:${file.id}`], '["write-it"]');
+  expect(await testLab(file, quiet, openSession)).toMatchObject({ hasPassed: true });
 });
 
 test('a Markdown link keeps its id, its generation and its focus, and passes', async () => {
