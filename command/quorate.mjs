@@ -52,6 +52,8 @@ Options for test:
 
 Options for link:
   --site URL        Where the course is hosted, with any base path (default: ${localSite})
+  --include-credentials
+                    Make the link even if the file seems to have credentials
 
   -h, --help        Show this help
   -v, --version     Show the version
@@ -67,6 +69,7 @@ const options = {
   site: { type: 'string' },
   settings: { type: 'string' },
   labs: { type: 'string' },
+  'include-credentials': { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'v' },
 };
@@ -74,7 +77,7 @@ const options = {
 const commands = new Map([
   ['serve', ['host', 'port', 'settings', 'labs']],
   ['export', ['base', 'site', 'settings', 'labs']],
-  ['link', ['site']],
+  ['link', ['site', 'include-credentials']],
 ]);
 
 const advice = 'Run `quorate --help` for usage.';
@@ -187,8 +190,11 @@ async function writeSite([folder, extra], { base = '/', site, settings, labs }) 
   for (const { href, kind } of pages) console.log(`  ${place.site ?? ''}${href} (${kind})`);
 }
 
-/** @param {string[]} positionals @param {{site?: string}} values @returns {Promise<void>} */
-async function printLink([file, extra], { site }) {
+/**
+ * @param {string[]} positionals @param {{site?: string, 'include-credentials'?: boolean}} values
+ * @returns {Promise<void>}
+ */
+async function printLink([file, extra], { site, 'include-credentials': includesCredentials }) {
   if (file === undefined) throw new UsageError('Missing file: quorate link FILE.md');
   if (extra !== undefined) throw new UsageError(`Unexpected argument '${extra}'.`);
   const url = parseSiteUrl(site ?? localSite);
@@ -198,7 +204,8 @@ async function printLink([file, extra], { site }) {
         ' such as https://learn.example/k8s/.',
     );
   }
-  console.log(await makeLink(file, url, await loadReader(), listSitePages()));
+  const reader = await loadReader();
+  console.log(await makeLink(file, url, reader, listSitePages(), { includesCredentials }));
   if (site !== undefined) return;
   // On stderr, so that a pipe gets only the link.
   console.error('This link opens while `quorate serve` runs here. To share it, add --site URL.');

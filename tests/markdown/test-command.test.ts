@@ -108,3 +108,11 @@ test.each([
     stderr: expect.stringContaining(message),
   });
 });
+
+test('a path’s misread lines are named', async () => {
+  const { stdout } = await runTest({
+    'a.md': `${PATH} (1:30)\n   - [etcd](/etcd/)`,
+  });
+  expect(stdout).toMatch(/a\.md:4: warning: This item’s time isn’t understood/);
+  expect(stdout).toMatch(/a\.md:5: warning: This link isn’t an item of the path/);
+});

@@ -14,7 +14,7 @@ export { CHAT_LENGTH_MAX, URL_LENGTH_MAX } from '../protocol/compressed-text.ts'
 export { locateCredentials } from '../protocol/find-credentials.ts';
 export { encodeLabFile } from '../protocol/lab-file-link.ts';
 export * from '../protocol/page-links.ts';
-export { explainWrongLink, findLine, findLostPath } from '../markdown/check-links.ts';
+export { explainWrongLink, findLine } from '../markdown/check-links.ts';
 export { isMarkdownPath } from './read-markdown.ts';
 
 /**

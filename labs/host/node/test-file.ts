@@ -4,6 +4,7 @@ import { performance } from 'node:perf_hooks';
 import { LabFileError, readLabFile, type MarkdownLab } from '../../markdown/index.ts';
 import { isLabFile } from '../../markdown/is-lab-file.ts';
 import { normalizeText } from '../../markdown/text.ts';
+import { readDocument } from '../markdown/read-document.ts';
 import { testLab, type TestReporter } from '../markdown/test-lab.ts';
 import { checkUntested } from '../markdown/untested.ts';
 import { openSession } from '../open-session.ts';
@@ -58,7 +59,7 @@ async function judgeFile(
   print(`Testing ${path}\n`);
   try {
     const bytes = readLabBytes(fromCaller(path));
-    const file = readLabFile(bytes, parse(path).name);
+    const file = readWithPathWarnings(bytes, parse(path).name);
     const { title } = file;
     if (!isLabFile(file)) {
       // A warning may say why the commands that the author meant to run weren't found.
@@ -82,6 +83,15 @@ async function judgeFile(
     for (const one of [error, ...others]) add(describeError(one));
     return { path, status: 'failed', findings };
   }
+}
+
+/** Which lines are a path's items shows only in the whole document. */
+function readWithPathWarnings(bytes: Uint8Array, name: string): MarkdownLab {
+  const file = readLabFile(bytes, name);
+  if (file.steps.length > 0) return file;
+
+  const reply = readDocument({ name, bytes });
+  return 'lab' in reply ? { ...file, warnings: reply.lab.file.warnings } : file;
 }
 
 /** A runbook whose blocks are all marked `skip` has nothing to run, but is still a procedure. */
