@@ -40,7 +40,9 @@ const NEEDS: readonly (readonly [wording: RegExp, need: Need])[] = [
   [TROUBLE, 'fix'],
   [anyOf('how to, how (?:do|can|should) (?:i|we|you), steps, procedure, way to'), 'procedure'],
   [
-    anyOf('what exactly, eli5, ^explain, differ\\w*, vs, versus, relat(?:e[sd]?|ion\\w*)'),
+    anyOf(
+      'what exactly, which is which, same thing, eli5, ^explain, differ\\w*, vs, versus, relat(?:e[sd]?|ion\\w*)',
+    ),
     'definition',
   ],
   [anyOf('^(?:how|why|where|what|which|who|can|does|do|is|are|should|will)'), 'explanation'],

@@ -91,6 +91,7 @@ external, outside, separate, dedicated
 stuck, hang, frozen, freeze, forever
 slow, latency, throttle
 component, part, piece
+replica, copy, instance
 delete, remove
 remove, decommission, retire
 replace, swap

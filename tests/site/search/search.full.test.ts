@@ -87,6 +87,7 @@ describe('what a query wants', () => {
     ['pod vs node', 'pod'],
     ['how are nodes and pods related', 'pod'],
     ['kubelet vs kubectl', 'kubectl'],
+    ['kubectl, kubelet, kubeadm - which is which', 'kubectl'],
   ])('“%s” starts with the definition that mentions the other term', (query, entry) => {
     expect(findUrls(query)[0]).toBe(`/glossary/#${entry}`);
   });
