@@ -5,6 +5,7 @@ import type { LabSession } from '../../lab/session/lab-session.ts';
 import { closeSheet, isNarrow, onSheetClose } from '../../ui/sheet.ts';
 import ApiStagesDock from '../../lab/diagram/ApiStagesDock.tsx';
 import { useSceneUpdates } from '../../lab/session/use-scene-updates.ts';
+import { hasStagesInCard } from '../../lab/workspace/card-stages.ts';
 import { watchChapter } from '../frame/follow-chapter.ts';
 import { pageNames } from '../names/show-names.ts';
 import BreakButton from './BreakButton.tsx';
@@ -26,8 +27,7 @@ export default function TaskCard({ session }: { session: LabSession }) {
   // Hints and mystery steps need the cluster's state, even while a phone shows the terminal.
   useSceneUpdates(card, session);
   const step = session.words.steps.find(({ id }) => id === session.shownStep.value)!;
-  const isPhoneTerminal = isNarrow() && session.shownPart.value === 'terminal';
-  const hasStages = isPhoneTerminal && step.showsApiStages;
+  const hasStages = hasStagesInCard(session);
   return (
     <section class="q-task-card" aria-label="Current task" ref={card}>
       {isWaitingToBreak(session, step) ? (

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import type { LabSession } from '../session/lab-session.ts';
 import { embedding } from '../../ui/embedding.ts';
 import { closeSheet } from '../../ui/sheet.ts';
+import { hasStagesInCard } from './card-stages.ts';
 import CardDock from './CardDock.tsx';
 import PartTabs from './PartTabs.tsx';
 import { isTextBeside } from '../session/page/text-beside.ts';
@@ -53,7 +54,11 @@ export default function LabHeader(props: Props) {
       )}
       <PartTabs session={session} hasTicket={hasTicket} />
       {children && <CardDock>{children}</CardDock>}
-      {pageCard && !isTextBeside.value && <div class="q-page-card">{pageCard}</div>}
+      {pageCard && !isTextBeside.value && (
+        <div class="q-page-card" data-has-stages={hasStagesInCard(session) || undefined}>
+          {pageCard}
+        </div>
+      )}
       {more}
     </header>
   );
