@@ -1,6 +1,6 @@
 import { isRecord } from './progress-data.ts';
 
-/** FNV-1a over the data with sorted keys, so reformatting is harmless. Stored formats include it. */
+/** FNV-1a over the data with sorted keys, so reformatting is harmless. Stored formats have it. */
 export function checksumOf(data: unknown): string {
   const text = JSON.stringify(data, (_, value: unknown) =>
     isRecord(value) ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : value,

@@ -1,6 +1,6 @@
 /*
  * Lets a path count what a reader did in another version of a lab that travels in its link. Such a
- * lab's id is a hash of its text, so a correction makes it a new lab. Its passed steps are therefore
+ * lab's id is a hash of its text, so a correction makes it a new lab. So its passed steps are
  * also stored by position, under a name that says what the lab was (format linked-version 1):
  *
  *     quorate:progress:1:markdown/HASH                              ["drain-it"]

@@ -15,8 +15,12 @@ import { withoutFencedCode } from './list-markers.ts';
 
 const LIST_ITEM = /^(\s*)(?:[-+*]|\d+[.)])\s/;
 /** Such as `→`, `a)`, `Step 3:`, a heading's `#` or a table's `|`. */
-const OTHER_MARKER =
-  /^\s*(?:[^\p{L}\p{N}\s[(<>*_`"“'‘!]|\d+ ?[.:)-]?\s*\[|\(?\p{L}[.)]\s|[ivx]+[.)]\s|\**(?:\d+[.)]|(?:step|day) \d+))/iu;
+const OTHER_MARKERS = [
+  /^\s*[^\p{L}\p{N}\s[(<>*_`"“'‘!]/u,
+  /^\s*\d+ ?[.:)-]?\s*\[/,
+  /^\s*(?:\(?\p{L}|[ivx]+)[.)]\s/iu,
+  /^\s*\**(?:\d+[.)]|(?:step|day) \d+)/i,
+];
 const ONLY_A_LINK = /^\s*(?:\[[^\]]*\]\([^)]*\)|<?https?:\S+)(?: *\([^)]*\))?\s*$/;
 const SECOND_ITEM = /\)[^[]{0,200}\s(?:\d+[.)]|•) ?\[/;
 /** Brackets that don't make a link, or a page of the course without any. */
@@ -67,7 +71,8 @@ function explainMissedLink(
   const indent = LIST_ITEM.exec(text)?.[1];
   if (indent === undefined) {
     const isWrapped = /^\s/.test(text) || (/[\p{L},]$/u.test(above) && !above.startsWith('#'));
-    const isListed = OTHER_MARKER.test(text) || (ONLY_A_LINK.test(text) && !isWrapped);
+    const isListed =
+      OTHER_MARKERS.some((marker) => marker.test(text)) || (ONLY_A_LINK.test(text) && !isWrapped);
     return isListed
       ? `${NOT_AN_ITEM}, because it isn’t in a list. Start its line with \`- \` or \`1. \`.`
       : undefined;

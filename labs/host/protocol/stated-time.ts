@@ -15,7 +15,9 @@ const FORMS = [
 ].map((form) => new RegExp(String.raw`^(?:${ABOUT})?(?:${SHORTER})?${form}\.?$`, 'i'));
 
 const UNIT = String.raw`(?:${HOURS}|${MINUTES}|minuten|mn|std|stunden?|sec(?:ond)?s?|days?|weeks?)`;
-const DURATION = String.raw`(?:\b\d[\d.,:]{0,5}\+?|[¼½¾]|\b(?:an?|one|two|three|five|ten|fifteen|twenty|thirty) )[ -]?${UNIT}(?!\p{L})`;
+const NUMBER_WORD = 'an?|one|two|three|five|ten|fifteen|twenty|thirty';
+const AMOUNT = String.raw`\b\d[\d.,:]{0,5}\+?|[¼½¾]|\b(?:${NUMBER_WORD}) `;
+const DURATION = String.raw`(?:${AMOUNT})[ -]?${UNIT}(?!\p{L})`;
 /** Inside a sentence, a duration is more likely about the subject, as in "waits 5 minutes". */
 const LOOKS_LIKE_TIME = new RegExp(
   [
