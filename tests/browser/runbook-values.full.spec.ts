@@ -51,8 +51,8 @@ test('with the lab’s values, each block copies what the rehearsal runs', async
   const { text } = readRehearsals().find(({ name }) => name === 'replace-etcd-member')!;
   const rehearsed = text.match(/(?<=^```sh title.*\n)[^]*?(?=\n```)/gm)!;
   const figures = await page.locator('figure:has(pre[data-language="sh"])').all();
-  // The last block is the way back.
-  expect(figures).toHaveLength(rehearsed.length + 1);
+  // The last two blocks are the way back.
+  expect(figures).toHaveLength(rehearsed.length + 2);
   for (const [at, code] of rehearsed.entries()) {
     expect(await copy(page, figures[at]!)).toBe(code);
     const shown = await figures[at]!.locator('pre').innerText();

@@ -10,6 +10,7 @@ const read = (name: string): string =>
 
 test.each([
   ['recover-quorum', 'four more copies of etcd.s data on each survivor.*or five if'],
+  ['upgrade', 'kubeadm prints .Skipping etcd upgrade.'],
   ['roll-back', 'room for a fourth copy'],
   ['replace-member', String.raw`before \[3\.5\.30\]\S+ and \[3\.6\.11\]`],
   ['replace-member', String.raw`CLUSTER. was incomplete\. In that case, \[remove the learner`],
