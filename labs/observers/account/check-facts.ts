@@ -43,7 +43,7 @@ const FIELDS: { readonly [Kind in SubjectKind]: Fields<Kind> } = {
     ...other('finalizers', 'excluded', 'grant', 'drain', 'connections'),
   },
   changedRule: other('name'),
-  event: { host: 'host', ...other('kind', 'seconds') },
+  event: { host: 'host', ...other('kind', 'seconds', 'delaySeconds') },
   write: other('writer', 'field', 'value', 'version', 'result', 'isLost'),
   copy: { host: 'host', ...other('role', 'fields', 'version', 'isAlone') },
 };

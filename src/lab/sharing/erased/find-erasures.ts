@@ -52,7 +52,7 @@ function mayReplace(line: string, { path }: WriteFileInput): boolean {
   const names = path.split('/');
   const isFile = (word: string): boolean => word.split('/').at(-1) === names.at(-1);
   return line.split(/[;&|\n]/).some((command) => {
-    const words = command.replaceAll(/['"]/g, '').match(/>+|[^\s>]+/g) ?? [];
+    const words: string[] = command.replaceAll(/['"]/g, '').match(/>+|[^\s>]+/g) ?? [];
     if (words.some((word, at) => words[at - 1] === '>' && isFile(word))) return true;
     if (words.includes('cp') || words.includes('mv')) return isFile(words.at(-1)!);
     if (words.includes('tee') || words.includes('truncate')) return words.some(isFile);
