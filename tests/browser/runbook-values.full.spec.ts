@@ -132,7 +132,9 @@ test('each node of an upgrade has its own name and ticks', async ({ page }) => {
   await tick.check();
   await worker.fill('worker-1');
   await expect(tick).not.toBeChecked();
-  await press('move its checkmarks to worker-1');
+  await press('Fix a typo');
+  await press('Undo that');
+  await press('Fix a typo');
   await expect(tick).toBeChecked();
   await press('Mark worker-1 as done');
   await press('Start the next worker');

@@ -1,7 +1,8 @@
 /* How far each host has got through the steps that are repeated for it. */
 import type { Repeat } from '../repeats.ts';
 import type { PageData } from './page-data.ts';
-import { countDone, findCurrentHost, listTicked, setTick, UNNAMED, type Run } from './run.ts';
+import { countDone, findCurrentHost, listMembers, listTicked, setTick, UNNAMED } from './run.ts';
+import type { Run } from './run.ts';
 
 export function formatProgress(run: Run, repeat: Repeat, host: string): string {
   const name = host === UNNAMED ? 'No name' : host;
@@ -21,6 +22,20 @@ export function listUnfinished(page: PageData, run: Run, repeat: Repeat): string
 
 export function tickAll(page: PageData, run: Run, { steps }: Repeat): Run {
   return steps.reduce((now, step) => setTick(page, now, step, true) ?? now, run);
+}
+
+/** Whether the ticks of `host` could be the current host's, entered under a misspelled name. */
+export function mayBeTypo(page: PageData, run: Run, repeat: Repeat, host: string): boolean {
+  const current = findCurrentHost(page, run, repeat);
+  if (!current || listTicked(run, repeat).includes(current)) return false;
+  const covered = page.repeats.filter(({ key }) => repeat.covers.includes(key));
+  const known = [...listMembers(run), ...covered.flatMap((other) => listTicked(run, other))];
+  return host === UNNAMED || !known.includes(host);
+}
+
+export function clearTicks(run: Run, { steps }: Repeat, host: string): Run {
+  const doneOn = run.doneOn.filter((tick) => tick.host !== host || !steps.includes(tick.step));
+  return { ...run, doneOn };
 }
 
 /** @param to a host that has no ticks among these steps */

@@ -7,7 +7,14 @@ import type { Repeat } from '../repeats.ts';
 import { createButton } from './button.ts';
 import type { FieldView } from './field-view.ts';
 import type { PageData } from './page-data.ts';
-import { formatProgress, listUnfinished, moveTicks, tickAll } from './progress.ts';
+import {
+  clearTicks,
+  formatProgress,
+  listUnfinished,
+  mayBeTypo,
+  moveTicks,
+  tickAll,
+} from './progress.ts';
 import {
   countDone,
   enter,
@@ -29,6 +36,9 @@ export class RepeatView {
   readonly #summary = document.createElement('li');
   /** Each step's heading is followed by the host that its tick is for. */
   readonly #labels: readonly HTMLElement[];
+  /** Whether a button chose the current host, which rules out a corrected typo. */
+  #wasChosen = false;
+  #undo: { readonly before: Run; readonly after: Run } | undefined;
 
   constructor(page: PageData, repeat: Repeat, field: FieldView, change: (run: Run) => void) {
     this.#page = page;
@@ -58,14 +68,23 @@ export class RepeatView {
     const repeat = this.#repeat;
     const current = findCurrentHost(this.#page, run, repeat);
     const hosts = listHosts(this.#page, run, repeat);
+    const unfinished = listUnfinished(this.#page, run, repeat);
+    if (current !== undefined && countDone(run, repeat, current) > 0) this.#wasChosen = false;
+    // Outside a part that goes on to a next host, a finished one may have been misspelled too.
+    const isSingle = repeat.next === undefined && hasOwnName(repeat);
+    const noted = isSingle
+      ? listTicked(run, repeat).filter((host) => host !== current)
+      : unfinished;
     for (const label of this.#labels) setText(label, current ?? '');
+    for (const step of unfinished.length > 0 ? repeat.steps : []) {
+      document.querySelector(`.outline a[href="#${step}"]`)!.classList.remove('is-done');
+    }
     setText(this.#summary, this.#formatHosts(run, hosts));
     this.#hosts.replaceChildren(
       ...hosts.map((host) => this.#renderHost(run, host, host === current)),
       ...this.#renderUnassigned(run),
-      ...listUnfinished(this.#page, run, repeat).map((host) =>
-        this.#renderUnfinished(run, host, current),
-      ),
+      ...noted.map((host) => this.#renderNote(run, host, current)),
+      ...this.#renderUndo(run),
     );
     this.#ending.replaceChildren(...(current ? this.#renderEnding(run, current, hosts) : []));
   }
@@ -89,15 +108,47 @@ export class RepeatView {
   }
 
   /** The ticks never follow an edited name by themselves, because it may be the next host's. */
-  #renderUnfinished(run: Run, host: string, current: string | undefined): HTMLElement {
+  #renderNote(run: Run, host: string, current: string | undefined): HTMLElement {
     const repeat = this.#repeat;
     const note = document.createElement('p');
-    note.append(host === UNNAMED ? 'Some checkmarks have no name. ' : `${host} isn’t finished. `);
-    if (!current || listTicked(run, repeat).includes(current)) return note;
-    const label = host === UNNAMED ? 'Move them' : 'That was a typo: move its checkmarks';
-    const move = (): void => this.#select(moveTicks(run, repeat, host, current), current);
-    note.append(createButton(`${label} to ${current}`, move));
+    const offer = (label: string, after: Run): void =>
+      note.append(
+        ' ',
+        createButton(label, () => this.#changeWithUndo(run, after)),
+      );
+    const isTypo = mayBeTypo(this.#page, run, repeat, host);
+    if (host === UNNAMED) {
+      note.append('Some checkmarks have no name.');
+      if (isTypo) offer(`Move them to ${current}`, moveTicks(run, repeat, host, current!));
+      return note;
+    }
+
+    const isDone = countDone(run, repeat, host) === repeat.steps.length;
+    note.append(`${host} ${isDone ? 'is already done' : 'isn’t finished'}. `);
+    note.append(createButton(`Go back to ${host}`, () => this.#select(run, host)));
+    if (isTypo && !this.#wasChosen) {
+      offer(`Fix a typo: rename ${host} to ${current}`, moveTicks(run, repeat, host, current!));
+    }
+    offer(`Clear the checkmarks of ${host}`, clearTicks(run, repeat, host));
     return note;
+  }
+
+  #changeWithUndo(before: Run, after: Run): void {
+    this.#undo = { before, after };
+    this.#change(after);
+    this.#field.focus();
+  }
+
+  #renderUndo(run: Run): HTMLElement[] {
+    if (this.#undo?.after !== run) return [];
+    const { before } = this.#undo;
+    const note = document.createElement('p');
+    const undo = (): void => {
+      this.#change(before);
+      this.#field.focus();
+    };
+    note.append('The checkmarks were changed. ', createButton('Undo that', undo));
+    return [note];
   }
 
   #renderEnding(run: Run, current: string, hosts: readonly string[]): HTMLElement[] {
@@ -122,6 +173,7 @@ export class RepeatView {
   }
 
   #select(run: Run, host: string): void {
+    this.#wasChosen = true;
     this.#change(enter(run, this.#repeat.key, host));
     this.#field.focus();
   }

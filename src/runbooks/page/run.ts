@@ -5,9 +5,15 @@ import type { Surroundings } from '../values/name-hosts.ts';
 import { quote, splitMembers } from '../values/parse.ts';
 import type { PageData } from './page-data.ts';
 
-export interface Run {
+export interface Run extends Ticks {
   /** As they were typed, even if they're wrong. A key is a variable, or a repeat's `key`. */
   readonly texts: Values;
+  /** The latest valid `VERSION`, which the ticks belong to. */
+  readonly version?: string;
+  readonly otherVersions?: Readonly<Record<string, Ticks>>;
+}
+
+export interface Ticks {
   /** The anchors of the ticked steps, apart from the repeated ones. */
   readonly done: readonly string[];
   readonly doneOn: readonly HostTick[];
@@ -59,7 +65,7 @@ function checkHost(page: PageData, run: Run, repeat: Repeat, host: string): stri
     );
   return (
     owner &&
-    `You have ${host} under “${owner.heading}”. If that’s a mistake, clear its checkmarks and name there.`
+    `${host} can’t be in this part, because it’s under “${owner.heading}”. If that’s a mistake, clear its checkmarks and name there.`
   );
 }
 
@@ -127,7 +133,25 @@ export function setTick(page: PageData, run: Run, step: string, isDone: boolean)
 
 export function enter(run: Run, key: string, text: string): Run {
   const others = Object.entries(run.texts).filter(([name]) => fields[name]?.confirms !== key);
-  return { ...run, texts: { ...Object.fromEntries(others), [key]: text } };
+  const entered = { ...run, texts: { ...Object.fromEntries(others), [key]: text } };
+  return key === 'VERSION' ? switchVersion(entered, run.version ?? versionOf(run)) : entered;
+}
+
+function versionOf({ texts }: Run): string | undefined {
+  return readEntries(texts).values['VERSION'];
+}
+
+/** Each version has its own ticks, because one upgrade often follows another. */
+function switchVersion(run: Run, earlier: string | undefined): Run {
+  const version = versionOf(run) ?? earlier;
+  if (version === undefined) return run;
+  const { [version]: kept, ...others } = run.otherVersions ?? {};
+  const { done, doneOn } = run;
+  const hasBegun = kept !== undefined || doneOn.length > 0;
+  if (earlier === undefined || earlier === version || !hasBegun) return { ...run, version };
+
+  const otherVersions = { ...others, [earlier]: { done, doneOn } };
+  return { ...run, done: [], doneOn: [], ...kept, version, otherVersions };
 }
 
 export function isFinished(page: PageData, run: Run): boolean {

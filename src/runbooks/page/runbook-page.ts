@@ -21,7 +21,7 @@ import {
 import { readRun, removeRuns, resumeRun, writeRun, type Arrival } from './stored-run.ts';
 
 const FORGOTTEN =
-  'This was cleared when you left the page. If this is another run, clear your checkmarks too.';
+  'This was cleared when you left the page. Enter it again to go on, or clear your checkmarks if this is another run.';
 const NAME_FIRST = 'Enter the name first. Each host has its own checkmarks.';
 
 export class RunbookPage {

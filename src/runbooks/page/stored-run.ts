@@ -2,7 +2,8 @@
 import { listTabKeys, readTabText, writeTabText } from '../../storage/tab-storage.ts';
 import { fields, type Values } from '../values/fields.ts';
 import type { PageData } from './page-data.ts';
-import { EMPTY_RUN, findCurrentHost, findRepeat, isFinished, UNNAMED, type Run } from './run.ts';
+import { EMPTY_RUN, findCurrentHost, findRepeat, isFinished, UNNAMED } from './run.ts';
+import type { Run, Ticks } from './run.ts';
 
 /** How the operator came to the page. `history` is by the Back or Forward button. */
 export type Arrival = 'history' | 'link' | 'reload';
@@ -46,10 +47,15 @@ export function resumeRun(page: PageData, run: Run, arrival: Arrival): Run {
 export function writeRun(page: PageData, run: Run): boolean {
   // Once every step is ticked, a reload begins another run.
   const texts = filterTexts(run.texts, isFinished(page, run) ? isForTab : () => true);
-  const { done } = run;
-  const doneOn = run.doneOn.filter(({ host }) => !hasCredential(host));
-  const isEmpty = done.length + doneOn.length + Object.keys(texts).length === 0;
-  const json = isEmpty ? undefined : JSON.stringify({ texts, done, doneOn });
+  const { done, doneOn } = withoutCredentials(run);
+  const others = Object.entries(run.otherVersions ?? {}).map(([version, ticks]) => [
+    version,
+    withoutCredentials(ticks),
+  ]);
+  const otherVersions = run.otherVersions && Object.fromEntries(others);
+  const stored = { texts, done, doneOn, version: run.version, otherVersions };
+  const isEmpty = done.length + doneOn.length + others.length + Object.keys(texts).length === 0;
+  const json = isEmpty ? undefined : JSON.stringify(stored);
   return writeTabText(keyOf(page.slug, 2), json) && writeTabText(keyOf(page.slug, 1), undefined);
 }
 
@@ -64,14 +70,19 @@ export function hasCredential(text: string): boolean {
   return CREDENTIAL.test(text);
 }
 
+function withoutCredentials({ done, doneOn }: Ticks): Ticks {
+  return { done, doneOn: doneOn.filter(({ host }) => !hasCredential(host)) };
+}
+
 function listKeys(): string[] {
   return listTabKeys().filter((key) => key.startsWith(PREFIX));
 }
 
 function parseRun(json = ''): Run {
   try {
-    const { done, doneOn = [], texts } = JSON.parse(json) as Partial<Run>;
+    const { done, doneOn = [], texts, ...versions } = JSON.parse(json) as Partial<Run>;
     return {
+      ...versions,
       texts: filterTexts(texts!, () => true),
       done: [...done!],
       doneOn: doneOn.filter(({ host }) => typeof host === 'string'),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { formatMarkdown } from '../../../src/runbooks/page/format-markdown.ts';
 import { describePage, type PageData } from '../../../src/runbooks/page/page-data.ts';
-import { formatProgress, tickAll } from '../../../src/runbooks/page/progress.ts';
+import { formatProgress, mayBeTypo, tickAll } from '../../../src/runbooks/page/progress.ts';
 import {
   EMPTY_RUN,
   enter,
@@ -33,6 +33,25 @@ describe('an upgrade', () => {
     tickAll(page, enter(run, repeat.key, host), repeat);
   const errorOf = (run: Run, repeat: Repeat): string | undefined =>
     entriesAt(page, run, repeat.steps[0]!).errors['NODE'];
+
+  test('keeps each version’s ticks apart, also while the version is being typed', () => {
+    const type = (run: Run, ...texts: string[]): Run =>
+      texts.reduce((now, text) => enter(now, 'VERSION', text), run);
+    const done = finish(type(EMPTY_RUN, '1.36.2'), workers, 'worker-1');
+    const next = type(done, '1.3', '1.37', '1.37.1', '1.37.12');
+    expect(formatProgress(next, workers, 'worker-1')).toBe('worker-1: not started');
+    expect(formatProgress(type(next, '', '1.36.2'), workers, 'worker-1')).toBe('worker-1: done');
+  });
+
+  test('never takes a node that an earlier part upgraded for a typo', () => {
+    const upgraded = finish(finish(EMPTY_RUN, first, 'cp-1'), others, 'cp-2');
+    const moveOn = (from: string): Run => {
+      const drained = setTick(page, enter(upgraded, kubelets.key, from), kubelets.steps[0]!, true)!;
+      return enter(drained, kubelets.key, 'cp-2');
+    };
+    expect(mayBeTypo(page, moveOn('cp-1'), kubelets, 'cp-1')).toBe(false);
+    expect(mayBeTypo(page, moveOn('cp-22'), kubelets, 'cp-22')).toBe(true);
+  });
 
   test('names only the current node in each part, and starts each without ticks', () => {
     const plan = new Map([
@@ -66,7 +85,7 @@ describe('an upgrade', () => {
 
   test('refuses a control-plane node as a worker, and a worker as a control-plane node', () => {
     const typed = enter(enter(EMPTY_RUN, kubelets.key, 'cp-3'), workers.key, 'cp-3');
-    expect(errorOf(typed, workers)).toContain('You have cp-3 under “Upgrade the control-plane');
+    expect(errorOf(typed, workers)).toContain('it’s under “Upgrade the control-plane');
     expect(errorOf(typed, kubelets)).toBeUndefined();
     expect(listNamed(page, typed, workers.steps)).toEqual([]);
 

@@ -87,6 +87,13 @@ test('runbook-run 2 opens whole, and its node lasts through Back but not into a 
   expect(resumeRun(upgrade, run, 'link')).toEqual({ ...run, texts });
 });
 
+test('another version’s ticks survive a reload', () => {
+  const doneOn = [{ host: 'worker-1', step: 'drain-the-worker' }];
+  writeRun(upgrade, enter({ texts: { VERSION: '1.36.2' }, done: [], doneOn }, 'VERSION', '1.37.0'));
+  expect(readRun(upgrade).doneOn).toEqual([]);
+  expect(enter(readRun(upgrade), 'VERSION', '1.36.2').doneOn).toEqual(doneOn);
+});
+
 test('a finished run forgets its victim, and a new visit starts without its ticks', () => {
   const start: Run = { ...EMPTY_RUN, texts: { DATA: '/srv/etcd', FAILED: 'b' } };
   const run = replace.steps.reduce((now, step) => setTick(replace, now, step, true)!, start);
