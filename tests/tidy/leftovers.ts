@@ -10,7 +10,7 @@ const own = /^tests\/tidy\//;
 const aboutLabHosts = new RegExp(
   '^(labs|content|src/(curriculum|tested)|' +
     'tests/(transcripts|fidelity|lessons|content|host/records|browser|simulation|real|' +
-    'cluster/images|observers/why))/',
+    'cluster/images|observers/why|site/lab/sharing))/',
 );
 
 export const checkUnfinished: Rule = (source) =>
