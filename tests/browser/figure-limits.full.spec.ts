@@ -1,4 +1,4 @@
-// Figures where things are tight: on a short phone, on one that's on its side, and on a connection that drops.
+// Figures where things are tight: on a short phone, in landscape, and on a connection that drops.
 import type { Locator, Page } from '@playwright/test';
 import { readPages } from '../../scripts/build/built-site.mjs';
 import { sampled } from '../sampling.ts';
@@ -12,8 +12,14 @@ const withFigures = readPages()
 /** These have the tallest figure of each kind. */
 const TALLEST = ['/start/', '/rules/', '/answers/dead-node/', '/answers/request-to-pod/'];
 /** With text of 12 px, their pictures alone are taller than a small phone on its side. */
-const TOO_TALL_WHEN_SMALL =
-  /^demo-(controllers-off|scheduler-off|single-control-plane|apply|apply-without-scheduler|reconcile)$/;
+const TOO_TALL_WHEN_SMALL = [
+  'demo-controllers-off',
+  'demo-scheduler-off',
+  'demo-single-control-plane',
+  'demo-apply',
+  'demo-apply-without-scheduler',
+  'demo-reconcile',
+];
 /** A chapter shows one page at a time. */
 const CHAPTER_PAGES: Readonly<Record<string, string>> = { '/external/': '#side-by-side' };
 
@@ -45,7 +51,7 @@ for (const address of sampled(withFigures, { ci: TALLEST })) {
       await page.setViewportSize(viewport);
       for (const figure of await page.locator('[data-demo]').all()) {
         const id = (await figure.getAttribute('id'))!;
-        if (viewport === SMALL_LANDSCAPE && TOO_TALL_WHEN_SMALL.test(id)) {
+        if (viewport === SMALL_LANDSCAPE && TOO_TALL_WHEN_SMALL.includes(id)) {
           await figure.evaluate((root) => root.scrollIntoView({ behavior: 'instant' }));
           await expect(actionOf(figure)).toBeInViewport({ ratio: 1 });
           continue;

@@ -353,6 +353,8 @@ test('a change of cluster stays in full screen, in both directions', async ({ pa
 
   await page.keyboard.press('PageUp');
   await expect(title).toContainText('High availability: stacked or external etcd');
+  // The title screen has no diagram.
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(host('cp-1')).toBeVisible({ timeout: 60_000 });
   await expect(host('cp-3')).toHaveCount(0);
   expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
@@ -361,6 +363,6 @@ test('a change of cluster stays in full screen, in both directions', async ({ pa
   await page.keyboard.press('PageDown');
   await expect(host('cp-3')).toBeVisible({ timeout: 60_000 });
   await expect(caption(page)).toHaveText(introduction, { useInnerText: true });
-  await expect(page).toHaveURL(/lab=essentials-stacked.*#api-servers-share-the-load$/);
+  await expect(page).toHaveURL(/\?present=?#api-servers-share-the-load$/);
   expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
 });

@@ -4,7 +4,7 @@
  * answer that they refuse, and which the record fails to list. That happens in two ways:
  *
  * - An input was saved before its result was judged, and those releases accepted any target.
- * - The list wasn't kept up to date, in a release whose steps had no checklists, and asked for less.
+ * - The list wasn't kept up to date, in a release whose steps asked for less than today's.
  */
 import type { LabView, Lesson, ProgramRun } from '../../lessons/kit/definition/lesson.ts';
 import { isRunCheck, type TaskCheck, type Verdict } from '../../lessons/kit/tasks/check.ts';

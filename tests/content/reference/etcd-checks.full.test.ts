@@ -51,7 +51,8 @@ const roomHazards = {
 /** An API server that still has kubeadm-config in its cache, while etcd is empty at revision 7. */
 const STALE_CACHE = `IN_ETCD=; kubectl() { case $* in
   *events*) [ -z "$NO_EVENTS" ] && echo '{"metadata":{"resourceVersion":"7"},"items":[]}';;
-  *resourceVersion=7\\&resourceVersionMatch=Exact*) [ -z "$NO_LIST" ] && echo '{"items":['$IN_ETCD']}';;
+  *resourceVersion=7\\&resourceVersionMatch=Exact*)
+    [ -z "$NO_LIST" ] && echo '{"items":['$IN_ETCD']}';;
   *) echo '{"items":[{}]}';; esac; }`;
 const MARKER = '/var/lib/etcd/member/restored-from';
 
