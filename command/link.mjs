@@ -71,7 +71,7 @@ function refuseCredentials(file, credentials) {
   if (credentials.length === 0) return;
   const lines = [
     ...credentials.map(({ kind, line }) => `${file}:${line}: This looks like ${kind}.`),
-    'No link was made, because anyone who gets one can read the whole file.',
+    'No link was made, because anyone who gets one can read the whole file. It may have other credentials too.',
     'Remove the credentials or, if they are only examples, add --include-credentials.',
   ];
   throw new Error(lines.join('\n'));

@@ -31,6 +31,28 @@ test.each(['\n', '\r\n'])('refuses credentials by line, without quoting them (%j
   ]);
 });
 
+test.each([
+  'etcdctl --user root:Madeup9 get a',
+  'etcdctl user add root:Madeup9',
+  'curl -s -u "admin:Madeup9" https://grafana.example',
+  'docker login -u bob -p Madeup9 registry.example',
+  'mysql -uroot -pMadeup9',
+  'redis-cli -a Madeup9 ping',
+  'curl -d @a.json https://hooks.slack.com/services/T0/B0/Madeup9',
+])('finds the credential in %s', (command) => {
+  expect(reader.locateCredentials(`ls\n${command}`)).toMatchObject([{ line: 2 }]);
+});
+
+test.each([
+  'etcdctl --user root:$PASS get a',
+  'curl -u admin:<your password> https://grafana.example',
+  'curl -s https://lb:6443/readyz; docker run -u 1000:1000 app',
+  'mysql -u root -p shop',
+  'docker login -u bob --password-stdin; mkdir -p a',
+])('finds none in %s', (command) => {
+  expect(reader.locateCredentials(command)).toEqual([]);
+});
+
 test('includes credentials when it’s told to', async () => {
   const [, data] = (await link(withCredentials, true)).split('#md=');
   expect(await decodeLabFileLink(data!)).toMatchObject({ text: withCredentials });

@@ -19,12 +19,24 @@ function assignmentsTo(name: string): RegExp[] {
   ];
 }
 
+/** Matches an option that's followed by a password, in the programs that take one there. */
+function optionOf(programs: string, option: string): RegExp {
+  const value = String.raw`["']?(?!${PLACEHOLDER})[^\s$"'-]`;
+  return new RegExp(String.raw`\b(?:${programs})\b[^\n|;&]{0,200}? ${option}${value}`);
+}
+
 const patternsByKind: Readonly<Record<string, readonly RegExp[]>> = {
   'a private key': [/-----BEGIN [A-Z ]{0,30}PRIVATE KEY/],
   'a kubeconfig’s client key': [/\bclient-key-data\\?["']? *:/],
   'a password': [
     ...assignmentsTo('password|passwd|passphrase'),
     /:\/\/[^\s/:@]{1,80}:[^\s/@]{1,200}@/,
+    optionOf('curl|etcdctl', String.raw`(?:-u ?|--user[ =])["']?[^\s:]{1,80}:`),
+    optionOf('etcdctl', String.raw`user add [^\s:]{1,80}:`),
+    // With a space, MySQL's `-p` is followed by a database.
+    optionOf(String.raw`mysql\w*|mariadb`, '-p'),
+    optionOf('sshpass|(?:docker|podman|nerdctl|registry) login', '-p ?'),
+    optionOf('redis-cli', '-a '),
   ],
   'a token or access key': [
     ...assignmentsTo('token|api[_-]?key|access[_-]?key'),
@@ -32,6 +44,7 @@ const patternsByKind: Readonly<Record<string, readonly RegExp[]>> = {
     /\beyJ[\w-]{8,200}\.eyJ/,
     // AWS, GitHub, GitLab and Slack give theirs a prefix.
     /\b(?:A[KS]IA[A-Z\d]{16}\b|(?:gh[opsu]_|github_pat_|glpat-|xox[abp]-)[\w-]{20})/,
+    /\bhooks\.slack\.com\/services\/\w+\/\w+\/\w/,
   ],
 };
 
