@@ -22,11 +22,13 @@ const OTHER_MARKERS = [
   /^\s*\**(?:\d+[.)]|(?:step|day) \d+)/i,
 ];
 const ONLY_A_LINK = /^\s*(?:\[[^\]]*\]\([^)]*\)|<?https?:\S+)(?: *\([^)]*\))?\s*$/;
+const STARTS_WITH_LINK = /^\s*(?:\[[^\]]*\]\(|<?https?:)/;
 const SECOND_ITEM = /\)[^[]{0,200}\s(?:\d+[.)]|•) ?\[/;
 /** Brackets that don't make a link, or a page of the course without any. */
 const BROKEN_LINK = /\]\s*\(|\)\[|\]\[|\[\[|(?:^|[\s([])(?:\/[\w/-]+\/|[\w./-]+\.md)(?![\w/])/;
 
 const NOT_AN_ITEM = 'This link isn’t an item of the path';
+const ADD_MARKER = 'with `- ` or `1. ` to make it one.';
 
 /** @param page Its `visibleText` must be the text that its `body` was made from. */
 export function checkPath(page: LabDocument): Warning[] {
@@ -51,6 +53,7 @@ export function checkPath(page: LabDocument): Warning[] {
     ...missed,
     ...entries.flatMap((entry) => checkEntry(entry, lines[entry.link.line - 1]!)),
     ...lines.flatMap((text, at) => (linked.has(at + 1) ? [] : checkUnlinkedLine(text, at + 1))),
+    ...checkTimedItems(lines, linked, itemLines),
   ];
 }
 
@@ -70,21 +73,66 @@ function explainMissedLink(
 
   const indent = LIST_ITEM.exec(text)?.[1];
   if (indent === undefined) {
-    const isWrapped = /^\s/.test(text) || (/[\p{L},]$/u.test(above) && !above.startsWith('#'));
-    const isListed =
-      OTHER_MARKERS.some((marker) => marker.test(text)) || (ONLY_A_LINK.test(text) && !isWrapped);
-    return isListed
-      ? `${NOT_AN_ITEM}, because it isn’t in a list. Start its line with \`- \` or \`1. \`.`
-      : undefined;
+    const hasMarker = OTHER_MARKERS.some((marker) => marker.test(text));
+    if (!hasMarker && !standsAlone(text, above)) return undefined;
+
+    const start = lines.slice(0, line - 1).findLast((other) => /^\S/.test(other)) ?? '';
+    return !hasMarker && /^\s/.test(text) && LIST_ITEM.test(start)
+      ? `${NOT_AN_ITEM}, because it’s part of the item above. ` +
+          `Replace its indentation ${ADD_MARKER}`
+      : `${NOT_AN_ITEM}, because it isn’t in a list. Start its line ${ADD_MARKER}`;
   }
 
   const parent = lines
     .slice(0, line - 1)
     .findLastIndex((other) => /\S/.test(other.slice(0, indent.length)));
   if (itemLines.has(parent + 1)) {
-    return `${NOT_AN_ITEM}, because it’s indented below the one on line ${parent + 1}. Remove the indentation, or move the link into that item’s text.`;
+    return (
+      `${NOT_AN_ITEM}, because it’s indented below the one on line ${parent + 1}. ` +
+      'Remove the indentation, or move the link into that item’s text.'
+    );
   }
-  return `${NOT_AN_ITEM}. Its list needs a blank line above it, and a link in at least half of its items. If it’s only for reference, move it below \`## See also\`.`;
+  return (
+    `${NOT_AN_ITEM}. Its list needs a blank line above it, and a link in at least half ` +
+    'of its items. If it’s only for reference, move it below `## See also`.'
+  );
+}
+
+/** False for a link that's on a new line only because its sentence was wrapped. */
+function standsAlone(text: string, above: string): boolean {
+  const isWrapped = /[\p{L},]$/u.test(above) && !above.startsWith('#');
+  if (!isWrapped && ONLY_A_LINK.test(text)) return true;
+  // One item doesn't have two times.
+  return STARTS_WITH_LINK.test(text) && statesTime(text) && statesTime(above);
+}
+
+function statesTime(text: string): boolean {
+  return findStatedMinutes(text) !== undefined;
+}
+
+/** An item without a link may be a remark, but one with a time was meant to count. */
+function checkTimedItems(
+  lines: readonly string[],
+  linked: ReadonlySet<number>,
+  itemLines: ReadonlySet<number>,
+): Warning[] {
+  const message =
+    'This item has a time but no link, so it isn’t part of the path. ' +
+    'Add a link like `[Title](/start/)`, or remove the time.';
+  const indents = new Set([...itemLines].map((line) => LIST_ITEM.exec(lines[line - 1]!)?.[1]));
+  let isAside = false;
+  return lines.flatMap((text, at) => {
+    if (/^#+ /.test(text)) isAside = isAsideTitle(text);
+    const indent = LIST_ITEM.exec(text)?.[1];
+    if (isAside || indent === undefined || (indent !== '' && !indents.has(indent))) return [];
+
+    const end = lines.findIndex(
+      (other, next) => next > at && /\S/.test(other.slice(0, indent.length + 1)),
+    );
+    const block = lines.slice(at, end === -1 ? undefined : end);
+    const hasLink = BROKEN_LINK.test(text) || block.some((_, next) => linked.has(at + next + 1));
+    return !hasLink && statesTime(block.join(' ')) ? { line: at + 1, message } : [];
+  });
 }
 
 function checkEntry({ item, link }: PathEntry, text: string): Warning[] {
@@ -93,7 +141,7 @@ function checkEntry({ item, link }: PathEntry, text: string): Warning[] {
     return [{ line, message: 'Only this line’s first link is an item. Give each its own line.' }];
   }
 
-  const hasTime = findStatedMinutes(textOfItem(item)) !== undefined;
+  const hasTime = statesTime(textOfItem(item));
   // A title such as "Kubernetes (in 5 minutes)" isn't the author's estimate.
   if (hasTime || !looksLikeTime(textOfItem(item, link))) return [];
   return [
@@ -105,12 +153,14 @@ function checkUnlinkedLine(text: string, line: number): Warning[] {
   const label = /^(\*\*|__)(.+)\1:?\s*$/.exec(text)?.[2] ?? /^(\p{L}.*):\s*$/u.exec(text)?.[1];
   if (label !== undefined && isAsideTitle(label)) {
     const message =
-      'This isn’t a heading, so the links below it are items of the path. To leave them out, start it with `## `.';
+      'This isn’t a heading, so the links below it are items of the path. ' +
+      'To leave them out, start it with `## `.';
     return [{ line, message }];
   }
 
   if (!LIST_ITEM.test(text) || !BROKEN_LINK.test(text.replaceAll(/`[^`]*`/g, ''))) return [];
   const message =
-    'This item has no link, so it isn’t part of the path. Write it like `[Title](/start/)`, with `%20` for a space in the URL.';
+    'This item has no link, so it isn’t part of the path. ' +
+    'Write it like `[Title](/start/)`, with `%20` for a space in the URL.';
   return [{ line, message }];
 }
