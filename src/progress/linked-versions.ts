@@ -29,6 +29,11 @@ export function nameVersion({ file, source, words }: LabDocument): string {
   return `${words.id}/1.${checksums.join('.')}`;
 }
 
+/** True for a name from `nameVersion`, whose steps only repeat the lab's own. */
+export function isVersionName(name: string): boolean {
+  return VERSION.test(name);
+}
+
 export function saveVersionSteps(lab: LabDocument): void {
   const name = nameVersion(lab);
   const known = readProgress(name);

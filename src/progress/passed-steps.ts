@@ -2,6 +2,8 @@ import { listKeys, readStoredJson } from '../storage/stored.ts';
 
 /** The number in each key is a format version. Increment it when the value's shape changes. */
 export const STEPS_PREFIX = 'quorate:progress:1:';
+/** Pages that are checked off by hand are stored as this lab's steps, so they're exported too. */
+export const CHECKED_OFF = 'checked-off-pages';
 export const EDITION_PREFIX = 'quorate:lab-edition:1:';
 /** The copy of a Markdown lab's file, with its title. */
 export const LAB_FILE_PREFIX = 'quorate:lab-file:1:';

@@ -6,9 +6,10 @@ import { plural } from '../../ui/plural.ts';
 const LISTED_MAX = 5;
 
 export function describeImport(imported: ImportResult): string {
-  const { steps, answers, results, practice = 0, skipped } = imported;
+  const { steps, checkedOff = 0, answers, results, practice = 0, skipped } = imported;
   const counts = [
     [steps, 'lab step'],
+    [checkedOff, 'checked-off page'],
     [answers, 'answer'],
     [results, 'incident result'],
     [practice, 'practice result'],

@@ -4,7 +4,8 @@
  * it.
  */
 import { RESULTS_PREFIX, type IncidentResult } from '../incident-results.ts';
-import { EDITION_PREFIX, STEPS_PREFIX } from '../passed-steps.ts';
+import { isVersionName } from '../linked-versions.ts';
+import { CHECKED_OFF, EDITION_PREFIX, STEPS_PREFIX } from '../passed-steps.ts';
 import { readReopened, readRunTicks, REOPENED_PREFIX } from '../ticks.ts';
 import { unsavedValues } from '../../storage/stored.ts';
 import { listKeysOrThrow, readTextOrThrow, writeAllOrThrow } from '../../storage/strict.ts';
@@ -41,6 +42,8 @@ export interface ExportResult {
 
 export interface ImportResult {
   readonly steps: number;
+  /** A path's pages that were checked off by hand, if any. */
+  readonly checkedOff?: number;
   /** Questions and predictions that were added or changed. */
   readonly answers: number;
   readonly results: number;
@@ -106,6 +109,7 @@ export function importProgress(
 ): ImportResult {
   const changes = new Map<string, unknown>();
   const added = { steps: 0, answers: 0, results: 0, skipped: [] as string[] };
+  let checkedOff = 0;
   const extend = <T>(name: string, key: string, local: T[] | undefined, more: T[]): number => {
     if (local === undefined) added.skipped.push(name);
     if (local === undefined || more.length === 0) return 0;
@@ -115,7 +119,9 @@ export function importProgress(
   for (const [lab, steps] of Object.entries(progress.labs)) {
     const local = read(STEPS_PREFIX + lab, isStrings, []);
     const more = listNew(local, steps, (id) => id);
-    added.steps += extend(lab, STEPS_PREFIX + lab, local, more);
+    const extended = extend(lab, STEPS_PREFIX + lab, local, more);
+    if (lab === CHECKED_OFF) checkedOff = extended;
+    else if (!isVersionName(lab)) added.steps += extended;
     const reopened = readReopened(lab);
     if (local && (reopened.length > 0 || readRunTicks(lab))) {
       const stillOpen = reopened.filter((id) => !steps.includes(id));
@@ -149,7 +155,7 @@ export function importProgress(
   useStorage(() => writeAllOrThrow(new Map([...changes, ...practice])));
   // The time of an answer isn't a result of its own.
   const count = [...practice.values()].filter((value) => typeof value === 'object').length;
-  return { ...added, ...(count > 0 && { practice: count }) };
+  return { ...added, ...(checkedOff > 0 && { checkedOff }), ...(count > 0 && { practice: count }) };
 }
 
 /** Returns the values that change, by storage key. */

@@ -3,6 +3,7 @@ import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import {
   addFiles,
+  describeExportTime,
   listColleagues,
   type Colleague,
   type Team,
@@ -50,7 +51,7 @@ function TeamReport({ files, items, problems }: Team & { items: readonly PathIte
                       <small>
                         {countDone(items, colleague)} of {items.length} done
                       </small>
-                      <small>{colleague.exported}</small>
+                      <small>{describeExportTime(colleague, colleagues)}</small>
                       {colleague.hasNamesake && (
                         <small translate={false}>{colleague.fileName}</small>
                       )}

@@ -45,7 +45,8 @@ export async function addFiles(known: readonly TeamFile[], added: readonly File[
 
       if (files.length >= FILES_MAX || listColleagues([...files, read]).length > COLLEAGUES_MAX) {
         problems.push(
-          `The table holds ${COLLEAGUES_MAX} people and ${FILES_MAX} files, so it stops before ${file.name}.`,
+          `The table holds ${COLLEAGUES_MAX} people and ${FILES_MAX} files, ` +
+            `so it stops before ${file.name}.`,
         );
         break;
       }
@@ -83,6 +84,29 @@ export function listColleagues(
     presumedEarlier: people.get(file)!,
     hasNamesake: newest.some((other) => other !== file && other.nameKey === file.nameKey),
   }));
+}
+
+/** The day, and for namesakes, whose files often have one name too, what tells them apart. */
+export function describeExportTime(colleague: Colleague, all: readonly Colleague[]): string {
+  if (!colleague.hasNamesake) return colleague.exported ?? '';
+
+  const time = formatExportTime(colleague);
+  const alike = all.filter(
+    (other) =>
+      other.nameKey === colleague.nameKey &&
+      other.fileName === colleague.fileName &&
+      formatExportTime(other) === time,
+  );
+  return alike.length > 1 ? `${time} (${alike.indexOf(colleague) + 1})` : time;
+}
+
+/** In the time zone of whoever reads the table. */
+function formatExportTime({ exported = '', origin }: TeamFile): string {
+  const date = new Date(origin?.atMs ?? NaN);
+  const local = new Date(date.getTime() - date.getTimezoneOffset() * 60_000);
+  return Number.isNaN(local.getTime())
+    ? exported
+    : local.toISOString().slice(0, -5).replace('T', ' ');
 }
 
 /** A file without an origin has only its day. Progress grows, so that decides within a day. */

@@ -2,12 +2,11 @@
 import { plural } from '../../ui/plural.ts';
 import { withOtherVersions } from '../linked-versions.ts';
 import type { LabOutline } from '../outline.ts';
+import { CHECKED_OFF } from '../passed-steps.ts';
 import type { ProgressSource } from '../progress-source.ts';
 import { countSteps, describeResults, groupLabs, isComplete } from '../status.ts';
 import type { SitePage } from './site-pages.ts';
 
-/** Pages that are checked off by hand are stored as this lab's steps, so they're exported too. */
-export const CHECKED_OFF = 'checked-off-pages';
 /** The on-call check allows this long for each of its incidents. */
 const INCIDENT_MINUTES = 15;
 

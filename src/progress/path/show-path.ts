@@ -3,9 +3,15 @@ import { linkTo } from '../../link-to.ts';
 import { writeStoredJson } from '../../storage/stored.ts';
 import { acceptFileDrops } from '../../ui/file-drop.ts';
 import { load } from '../../ui/loading/report.ts';
-import { announceProgress, onProgress, readProgress, STEPS_PREFIX } from '../passed-steps.ts';
+import {
+  announceProgress,
+  CHECKED_OFF,
+  onProgress,
+  readProgress,
+  STEPS_PREFIX,
+} from '../passed-steps.ts';
 import { ownProgress } from '../progress-source.ts';
-import { CHECKED_OFF, describeProgress, readStatus, type PathItem } from './path-item.ts';
+import { describeProgress, readStatus, type PathItem } from './path-item.ts';
 
 /** @param root Holds the markup of PathParts.tsx. */
 export function showPath(root: HTMLElement): void {

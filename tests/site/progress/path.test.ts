@@ -1,13 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { formatProgressFile, type ExportOrigin } from '../../../src/progress/file/progress-file.ts';
-import { addFiles, COLLEAGUES_MAX, listColleagues } from '../../../src/progress/path/colleagues.ts';
 import {
-  CHECKED_OFF,
+  addFiles,
+  COLLEAGUES_MAX,
+  describeExportTime,
+  listColleagues,
+} from '../../../src/progress/path/colleagues.ts';
+import {
   describeProgress,
   readStatus,
   type PathItem,
 } from '../../../src/progress/path/path-item.ts';
+import { CHECKED_OFF } from '../../../src/progress/passed-steps.ts';
 import type { Progress } from '../../../src/progress/progress-data.ts';
 import { sourceOf } from '../../../src/progress/progress-source.ts';
 
@@ -127,5 +132,23 @@ test('a stored file with an origin opens', async () => {
   const { colleagues } = await readTeam([new File([text], 'kim.json')]);
   expect(colleagues).toMatchObject([
     { name: 'Kim', origin: { browser: '5f0c1e9a7b3d2468', atMs: 1_798_794_000_000 } },
+  ]);
+});
+
+test('colleagues with one name and one file name have different labels', async () => {
+  const at = (second: number): number => new Date(2027, 0, 1, 9, 30, second).getTime();
+  const { colleagues } = await readTeam([
+    fileOf('Kim', DAY, ['a'], { browser: 'one', atMs: at(5) }),
+    fileOf('Kim', DAY, ['a'], { browser: 'two', atMs: at(40) }),
+    fileOf('Lee', DAY, ['a'], { browser: 'three', atMs: at(0) }),
+    fileOf('Max', DAY, ['a']),
+    fileOf('Max', DAY, ['b']),
+  ]);
+  expect(colleagues.map((colleague) => describeExportTime(colleague, colleagues))).toEqual([
+    `${DAY} 09:30:05`,
+    `${DAY} 09:30:40`,
+    DAY,
+    `${DAY} (1)`,
+    `${DAY} (2)`,
   ]);
 });

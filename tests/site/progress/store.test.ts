@@ -145,3 +145,16 @@ test('the steps of Markdown labs survive an export and import', async () => {
     expect(localStorage.getItem(key)).toBe(JSON.stringify(steps));
   }
 });
+
+test('an import counts a linked lab’s step once, and a checked-off page as a page', () => {
+  const labs = {
+    'checked-off-pages': ['https://wiki.example/on-call'],
+    'markdown/5dbe': ['make-it'],
+    'markdown/5dbe/1.e90d2f1e.c2214159.54d796e7.c697302f': ['1'],
+  };
+  useStorage();
+  expect(describeImport(importProgress({ labs, pages: {}, incidents: {} }, '', []))).toBe(
+    'Added 1 lab step and 1 checked-off page.',
+  );
+  expect(exportProgress('').progress.labs).toEqual(labs);
+});
