@@ -149,7 +149,7 @@ test('erased text is scrubbed, and the rest can be left out', async ({ context, 
 
   await lab.openMore();
   await button(/^Copy a link/).click();
-  await expect(reviewOf(page)).toContainText('you erased is left out', { timeout: 60_000 });
+  await expect(reviewOf(page)).toContainText('you erased is masked', { timeout: 60_000 });
   await expect(reviewOf(page)).not.toContainText('hunter2');
   await answerReview(page, 'Copy the link');
   const download = page.waitForEvent('download');

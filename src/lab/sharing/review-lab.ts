@@ -16,7 +16,7 @@ import { pageFiles } from './page-files.ts';
 
 const notes = {
   waiting: 'Removing the text that you erased, and replaying the lab to check the result…',
-  scrubbed: 'The text that you erased is left out. Your own lab is unchanged.',
+  scrubbed: 'The text that you erased is masked. Your own lab is unchanged.',
   partly: 'Some text that you erased or replaced is still in it, because the lab may depend on it.',
   failed: 'The replay that removes erased text failed, so that text is still in it.',
   ended: 'The replay that removes erased text failed, so this ends before that text.',
