@@ -84,7 +84,9 @@ export interface CheckBlock extends CommandBlock {
 export interface SkipComment {
   readonly line: number;
   readonly endLine: number;
-  readonly reason: string;
+  /** Undefined if the comment doesn't count for these lines. `mistake` then says why. */
+  readonly reason?: string;
+  readonly mistake?: string;
 }
 
 /** A `##` section that has a check, together with the sections before it that have none. */

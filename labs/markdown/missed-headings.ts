@@ -24,7 +24,8 @@ export function findMissedHeadings(
   const malformed = prose.flatMap((text, at) => {
     const line = at + 1;
     if (NO_SPACE.test(text) || (at === top && TITLE_WITHOUT_SPACE.test(text))) {
-      return { line, message: 'This isn’t a heading. Put a space after the `#`.' };
+      const marks = /#+/.exec(text)![0];
+      return { line, message: `This isn’t a heading. Put a space after the \`${marks}\`.` };
     }
     if (!OTHER_HEADING.test(text)) return [];
     const message = 'This isn’t a heading. Start the line with `## `, below a blank line.';

@@ -44,6 +44,10 @@ test('a hidden failure isn’t a pass, unless the author expects it', async () =
     'f',
     'true || true; ls no; false || true',
     'test -f no; echo checked',
+    'diff no /etc/hosts | head -3',
+    'ls no & wait',
+    'ls no | cat & wait',
+    'ls no; echo done || true',
   ];
   const expected = [
     'f() { ls no; rm -f a; }',
@@ -64,6 +68,12 @@ test('a hidden failure isn’t a pass, unless the author expects it', async () =
     'ssh etcd-1 ls no || true',
     'A=$(ls no) || true',
     'g() { return 1; }; g || true',
+    'ls no | head -1 || true',
+    'diff /etc/hostname /etc/hosts | head -3',
+    'diff <(echo a) <(echo b) | head -3',
+    'ls no || true & wait',
+    'ls no & wait $! || true; wait',
+    'sleep 99 & kill $!; wait',
     'for i in 1 2 3; do sleep 1; echo $(ls no); done &',
     'sleep 20',
     'ssh etcd-1',
@@ -87,6 +97,14 @@ test('a hidden failure isn’t a pass, unless the author expects it', async () =
     commands: { passed: expected.length + 2, failed: hidden.length, unreached: 0 },
     caveat: expect.stringContaining('failed'),
   });
+});
+
+test('`wait` reports a job from an earlier line, and says where `|| true` goes', async () => {
+  const { problems } = await run(cluster, sh('ls no &', 'sleep 1', 'wait', 'wait', 'ls no | cat'));
+  expect(problems).toEqual([
+    expect.stringMatching(/^7: `ls no` exited with code 2.* before its `&`/),
+    expect.stringMatching(/^9: .* at the end of its pipeline/),
+  ]);
 });
 
 test('a command that only looks doesn’t have to run', async () => {

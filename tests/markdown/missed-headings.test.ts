@@ -29,6 +29,10 @@ test.each(['##First', '**First**', '#Title'])('%j above the only check gets a wa
   expect(read(line, check).warnings).toEqual([{ line: 1, message: expect.any(String) }]);
 });
 
+test('the warning quotes the marks that were typed', () => {
+  expect(read('##Day two', check).warnings[0]!.message).toContain('after the `##`.');
+});
+
 test('captions, channels and comments in code get none', () => {
   const code = fence('sh', '##comment', 'touch a');
   const lab = read(

@@ -1,6 +1,6 @@
 // Which of the commands that don't run leave the procedure untested.
 import { expect, test } from 'vitest';
-import { findUntestedLines } from '../../labs/host/markdown/untested.ts';
+import { checkUntested, findUntestedLines } from '../../labs/host/markdown/untested.ts';
 import { adaptRunbook } from '../../labs/adapt/index.ts';
 import { fence, frontmatter, read } from './lab-files.ts';
 
@@ -49,6 +49,16 @@ test('a comment with a reason covers its own section, and no other', () => {
     ...section('`<!-- skip: This is only text. -->`'),
   );
   expect(findUntestedLines(lab)).toEqual([6, 8, 11, 26, 28, 31]);
+});
+
+test.each([
+  ['## Step\n<!-- skip -->', 'line 2 needs a colon and your own reason'],
+  ['## Step\n<!-- skip: REASON -->', 'line 2 needs a colon and your own reason'],
+  ['## Step\n<!-- skip no cloud -->', 'line 2 needs a colon and your own reason'],
+  ['## First\n<!-- skip: No cloud. -->\n\n## Step', 'line 2 is above this section’s heading'],
+])('%j is told what’s wrong with its comment', (start, advice) => {
+  const { errors } = checkUntested(read(start, fence('sh skip', 'terraform apply')));
+  expect(errors.map(({ message }) => message)).toEqual([expect.stringContaining(advice)]);
 });
 
 test('the commands in another tab are alternatives', () => {

@@ -33,6 +33,20 @@ const KUBECTL_QUESTIONS = [
   /^kubectl .* --(?:(?:as|as-group|dry-run|filename)=|raw=\/apis?\/)/,
 ];
 const ETCDCTL_QUESTION = /^etcdctl (?:user|role|lease) /;
+/** What makes each client give up within a check's limit. */
+const TIME_LIMITS = new Map([
+  ['kubectl', '--request-timeout=2s'],
+  ['etcdctl', '--command-timeout=2s'],
+  ['curl', '-m 2'],
+  ['wget', '-T 2 -t 1'],
+  ['ssh', '-o ConnectTimeout=2'],
+  ['nc', '-w 2'],
+]);
+
+export function adviseTimeLimit(command: string): string {
+  const flag = TIME_LIMITS.get(command.split(' ')[0]!);
+  return flag ? `add \`${flag}\`` : 'put `timeout 2` before it';
+}
 
 export function describeRun({ process }: ClientRun): string {
   const [path = '', ...words] = process.command;

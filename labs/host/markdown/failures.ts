@@ -55,7 +55,11 @@ export function explainHiddenFailure(
   failure: LoggedFailure,
   output: string,
 ): LabFileError {
-  const message = `${quoteCommand(failure)} exited with code ${failure.status}, but a later command hid that. If it’s allowed to fail, add \`|| true\`.`;
+  const places = { pipeline: 'at the end of its pipeline', job: 'before its `&`' };
+  const place = failure.within ? places[failure.within] : 'right after it';
+  const message =
+    `${quoteCommand(failure)} exited with code ${failure.status}, but a later command hid that. ` +
+    `If it’s allowed to fail, add \`|| true\` ${place}.`;
   return new LabFileError(line, message, output);
 }
 

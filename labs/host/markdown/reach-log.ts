@@ -55,6 +55,16 @@ export class ReachLog implements CheckObserver, Tap {
     return found && describeRun(found);
   }
 
+  /** The last client that was still waiting for an answer when the check was killed. */
+  findWaiting(): string | undefined {
+    const found = [...this.#entries.values()].findLast((entry) => {
+      const { exit } = entry.process;
+      const wasRunning = exit === undefined || exit.signal === 'SIGKILL';
+      return wasRunning && entry.connection !== 'none' && isUnanswered(entry);
+    });
+    return found && describeRun(found);
+  }
+
   mark(): ResultUses {
     const count = this.#entries.size;
     const listFailed = (): Entry[] => [...this.#entries.values()].slice(count).filter(isUnanswered);

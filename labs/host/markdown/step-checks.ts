@@ -10,6 +10,8 @@ import { ReachLog } from './reach-log.ts';
 interface CheckResult extends HiddenResult {
   /** The client that got no answer, if that's the only reason why the check failed. */
   readonly unanswered?: string;
+  /** The client that was still waiting for an answer, if the check timed out. */
+  readonly waiting?: string;
 }
 
 export interface CheckFailure extends CheckResult {
@@ -96,6 +98,7 @@ export class StepChecks {
       yield* runShellCheck(this.#cluster, toExpectation(check, host), cause),
     );
     network.taps.splice(network.taps.indexOf(log), 1);
+    if (result.outcome === 'timeout') return { ...result, waiting: log.findWaiting() };
     if (result.outcome !== 0 || check.allowsUnreachable) return result;
 
     const unanswered = log.findUnanswered();

@@ -9,6 +9,7 @@ import {
 import { startFailureLog } from '../../shell/bash/failure-log.ts';
 import type { Outcome } from '../player/index.ts';
 import type { Session } from '../session.ts';
+import { adviseTimeLimit } from './client-runs.ts';
 import {
   checkVariables,
   diagnose,
@@ -175,14 +176,16 @@ export class TestRun {
 }
 
 function explainCheck(
-  { check, host, outcome, output, unanswered }: CheckFailure,
+  { check, host, outcome, output, unanswered, waiting }: CheckFailure,
   step: MarkdownStep,
   minutes: number,
 ): LabFileError {
   const unfinished = check.commands.find(({ isUnfinished }) => isUnfinished);
   if (unfinished) return new LabFileError(unfinished.line, explainFailure(unfinished, host, 2));
   if (unanswered !== undefined) {
-    const message = `This check proves nothing, because ${quoteCommand({ text: unanswered })} got no answer. If it’s meant to show that something is down, start it with \`\`\`sh check unreachable.`;
+    const message =
+      `This check proves nothing, because ${quoteCommand({ text: unanswered })} got no answer. ` +
+      'If it’s meant to show that something is down, make it a `sh check unreachable` block.';
     return new LabFileError(check.line, message, output);
   }
   const reasons: Partial<Record<Outcome, string>> = {
@@ -194,5 +197,9 @@ function explainCheck(
   const message = step.blocks.some(({ commands }) => commands.length > 0)
     ? `This check still fails ${formatMinutes(minutes)} after its step’s commands: ${reason}.`
     : `This check never passes: ${reason}. Add a \`\`\`sh solution block to its step.`;
-  return new LabFileError(check.line, message, output);
+  const advice = waiting
+    ? ` ${quoteCommand({ text: waiting })} was still waiting for an answer. ` +
+      `To make it give up sooner, ${adviseTimeLimit(waiting)}.`
+    : '';
+  return new LabFileError(check.line, message + advice, output);
 }

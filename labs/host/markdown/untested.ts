@@ -6,6 +6,7 @@ import {
   LabFileError,
   type Command,
   type MarkdownLab,
+  type SkipComment,
   type Warning,
 } from '../../markdown/markdown-lab.ts';
 import { isPromQl } from '../../markdown/promql.ts';
@@ -48,8 +49,12 @@ export function findUntestedLines(file: MarkdownLab): number[] {
   return [...new Set(essential)].toSorted((one, other) => one - other);
 }
 
-export function findSkipReason({ skipComments }: MarkdownLab, line: number): string | undefined {
-  return skipComments.find((comment) => comment.line <= line && line <= comment.endLine)?.reason;
+export function findSkipReason(file: MarkdownLab, line: number): string | undefined {
+  return listSkipComments(file, line).find(({ reason }) => reason)?.reason;
+}
+
+function listSkipComments({ skipComments }: MarkdownLab, line: number): SkipComment[] {
+  return skipComments.filter((comment) => comment.line <= line && line <= comment.endLine);
 }
 
 /** What the test doesn't run: errors for what the procedure depends on, and notes for the rest. */
@@ -59,7 +64,8 @@ export function checkUntested(file: MarkdownLab): { errors: LabFileError[]; note
   const notes: Warning[] = [];
   for (const { line, message } of listNotRun(file)) {
     const reason = findSkipReason(file, line);
-    if (untested.includes(line)) errors.push(new LabFileError(line, `${message} ${SKIP_ADVICE}`));
+    const advice = listSkipComments(file, line).at(-1)?.mistake ?? SKIP_ADVICE;
+    if (untested.includes(line)) errors.push(new LabFileError(line, `${message} ${advice}`));
     else
       notes.push({ line, message: reason ? `${message} Skipped on purpose: ${reason}` : message });
   }

@@ -4,6 +4,7 @@ import { runCommand } from './command.ts';
 import {
   failureLogOf,
   isGuard,
+  isNoOp,
   isStatusRead,
   markFailures,
   mayHaveFailures,
@@ -118,11 +119,17 @@ function* dispatch(shell: Shell, node: CommandNode): Task<number> {
 
 function* runAndOr(shell: Shell, node: Extract<CommandNode, { type: 'AndOr' }>): Task<number> {
   const dropFailures = markFailures(shell);
+  const failures = failureLogOf(shell)?.failures;
+  const count = failures?.length ?? 0;
   let status = 0;
   for (const [index, command] of node.commands.entries()) {
     const operator = node.operators[index - 1];
     if (operator === '&&' && status !== 0) continue;
-    if (operator === '||' && status === 0) continue;
+    if (operator === '||' && status === 0) {
+      // In `a | b || true`, the `true` doesn't run if only `a` fails.
+      if (failures && isNoOp(shell, command)) failures.splice(count);
+      continue;
+    }
     if (operator === '||') dropFailures();
     const isLast = index === node.commands.length - 1;
     if (isLast) {

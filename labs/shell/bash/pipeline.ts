@@ -11,7 +11,7 @@ import { pidOf } from '../../cluster/machine/process-environment.ts';
 import { markResults } from './check-observer.ts';
 import { startExternal } from './command.ts';
 import { runNode } from './execute.ts';
-import { failureLogOf, markFailures, textOf } from './failure-log.ts';
+import { failureLogOf, markFailures, noteJob, textOf } from './failure-log.ts';
 import { closeAll } from './redirect.ts';
 import { spawnSubshell, waitForeground } from './spawn.ts';
 import type { Shell } from './shell.ts';
@@ -40,13 +40,15 @@ function* runStages(shell: Shell, node: Pipeline): Task<number> {
   if (only === undefined) return 0;
   if (second === undefined) return yield* runNode(shell, only);
   const dropFailures = markFailures(shell);
+  const count = failureLogOf(shell)?.failures.length ?? 0;
   const results = markResults(shell.process);
   const processes = yield* startStages(shell, node, shell.process.streams[0]!);
   if (processes.length === 0) return 1;
   const text = shell.source.slice(node.commands[0]!.pos, node.end);
   const status = yield* waitForeground(shell, processes, text);
   const statuses = processes.map(({ exit }) => (exit ? exitStatus(exit) : 0));
-  if (failureLogOf(shell)?.addStages(shell, node.commands, statuses) === false) dropFailures();
+  if (failureLogOf(shell)?.addStages(shell, node.commands, statuses, count) === false)
+    dropFailures();
   results?.piped(
     text,
     node.commands.map((stage, at) => ({ text: textOf(shell, stage), status: statuses[at] ?? 0 })),
@@ -127,6 +129,7 @@ export function* startBackground(shell: Shell, node: CommandNode): Task<number> 
   }
   if (processes.length === 0) return 1;
   const text = shell.source.slice(node.pos, node.end);
+  noteJob(shell, isPipeline ? node.commands : [node], processes);
   const job = shell.jobs.add(processes, text);
   shell.lastBackgroundPid = pidOf(processes.at(-1)!);
   if (shell.terminal) yield* shell.process.warn(`[${job.number}] ${shell.lastBackgroundPid}\n`);

@@ -7,6 +7,7 @@ import {
   type Task,
 } from '../../../cluster/kernel/index.ts';
 import { pidOf, processEnvironmentOf } from '../../../cluster/machine/process-environment.ts';
+import { forgetJob, logFailedJobs } from '../failure-log.ts';
 import { jobState, type Job } from '../jobs.ts';
 import { removeFinishedJob, waitForeground } from '../spawn.ts';
 import type { Shell } from '../shell.ts';
@@ -53,6 +54,7 @@ export const fg: Builtin = function* (shell, argv) {
   signalJob(job, 'SIGCONT');
   shell.jobs.makeCurrent(job);
   job.reportedState = 'Running';
+  forgetJob(shell, (one) => one === job.processes[0]);
   const status = yield* waitForeground(shell, job.processes, job.text);
   removeFinishedJob(shell, job, jobState(job));
   return status;
@@ -75,12 +77,14 @@ export const waitBuiltin: Builtin = function* (shell, argv) {
   const words = argv.slice(1);
   if (words.length === 0) {
     for (const job of shell.jobs.all()) yield* waitForJob(shell, job);
+    logFailedJobs(shell);
     return 0;
   }
   let status = 0;
   for (const word of words) {
     const job = word.startsWith('%') ? shell.jobs.find(word) : shell.jobs.findPid(Number(word));
     const ended = shell.jobs.endedStatus(Number(word));
+    forgetJob(shell, (one) => one === job?.processes[0] || pidOf(one) === Number(word));
     if (job) status = yield* waitForJob(shell, job);
     else if (ended !== undefined) status = ended;
     else {
@@ -132,6 +136,7 @@ export const kill: Builtin = function* (shell, argv) {
   for (const word of words) {
     const targets = yield* killTargets(shell, word);
     if (targets === undefined) status = 1;
+    if (signal) forgetJob(shell, (one) => targets?.includes(one) ?? false);
     for (const process of targets ?? []) if (signal) process.signal(signal);
   }
   return status;
