@@ -47,7 +47,7 @@ test('docs/cli.md lists the same options as --help', () => {
   expect(findAll(read('docs/cli.md'), /^\| `(--[\w-]+)/gm)).toEqual(
     [
       ...new Set([
-        ...findAll(help.stdout, /^ {2}(--\w+)/gm),
+        ...findAll(help.stdout, /^ {2}(--[\w-]+)/gm),
         ...findAll(formatUsage('drill'), /^ {2}(?:-o, )?(--[\w-]+)/gm),
       ]),
     ].toSorted(),

@@ -11,7 +11,7 @@ interface CheckResult extends HiddenResult {
   /** The client that got no answer, if that's the only reason why the check failed. */
   readonly unanswered?: string;
   /** The client that was still waiting for an answer, if the check timed out. */
-  readonly waiting?: string;
+  readonly waiting?: string | undefined;
 }
 
 export interface CheckFailure extends CheckResult {

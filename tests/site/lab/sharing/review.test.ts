@@ -150,7 +150,7 @@ describe('the link that goes out', () => {
     const { note, sent, texts } = await share(erased);
     expect(sent).toEqual(masked);
     expect(texts.map(({ text }) => text)).toEqual(['new', 'ls']);
-    expect(note).toContain('is left out');
+    expect(note).toContain('is masked');
   });
 
   it('ends before the erased text if the replay fails, unless it’s a backup', async () => {
