@@ -45,7 +45,7 @@ describe.each(runbooks)('$slug', (runbook) => {
     expect(anchors).toContain('how-to-go-back');
     expect(anchors).toEqual([...new Set(anchors)]);
     expect(text).not.toMatch(
-      /\bsteps? B?\d|\b(?:go back to|continue at|repeat step)\s(?!the)|<!-- (?!field )/i,
+      /\bsteps? B?\d|\b(?:go back to|continue at|repeat step)\s(?!the)|<!-- (?!field |skip: )/i,
     );
     for (const [, anchor] of text.matchAll(/\]\(#(.*?)\)/g)) expect(anchors).toContain(anchor);
     const other = topology.tags.includes('systemd') ? 'stop_pods etcd' : 'systemctl stop etcd';

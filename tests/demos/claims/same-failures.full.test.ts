@@ -81,12 +81,12 @@ test('less frequent health checks make an outage longer', async () => {
     countErrors(run, 'api-1');
     return errors;
   };
-  expect(shell(run, 'ssh lb cat /etc/haproxy/haproxy.cfg').output).not.toMatch(
-    /^\s*option\s+redispatch/m,
-  );
   const often = stopServer(7);
   use(run, 'checks-10');
   expect(shell(run, 'ssh lb cat /etc/haproxy/haproxy.cfg').output).toContain('inter 10s fall 3');
   expect(often).toBeGreaterThan(0);
   expect(stopServer(31)).toBeGreaterThan(3 * often);
+  expect(shell(run, 'ssh lb cat /etc/haproxy/haproxy.cfg').output).not.toMatch(
+    /^\s*option\s+redispatch/m,
+  );
 });
