@@ -70,6 +70,7 @@ const SLOWEST = [
   'solutions/odd',
   'lessons/scenes.full',
   'reference/runbooks.full',
+  'team/upgrade-pages.full',
   'team/upgrade-drill.full',
   'demos/recordings.full',
   'practice/rehearsals.full',
