@@ -128,15 +128,24 @@ test('each node of an upgrade has its own name and ticks', async ({ page }) => {
   await expect(tick).not.toBeChecked();
   await expect(worker).toBeFocused();
 
+  const firstTick = page.getByRole('checkbox', { name: /Upgrade kubeadm on the worker/ });
   await worker.fill('wroker-1');
-  await tick.check();
+  await firstTick.check();
   await worker.fill('worker-1');
-  await expect(tick).not.toBeChecked();
+  await expect(firstTick).not.toBeChecked();
   await press('Fix a typo');
   await press('Undo that');
   await press('Fix a typo');
-  await expect(tick).toBeChecked();
+  await expect(firstTick).toBeChecked();
+
+  const warning = page.getByText('worker-1 may still be cordoned').last();
+  await tick.check();
+  await worker.fill('worker-2');
+  await expect(warning).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Fix a typo' })).toBeHidden();
+  await press('Go back to worker-1');
   await press('Mark worker-1 as done');
+  await expect(warning).toBeHidden();
   await press('Start the next worker');
   await expect(worker).toBeFocused();
   await expect(drain.locator('.copy button')).toBeHidden();
@@ -147,8 +156,13 @@ test('each node of an upgrade has its own name and ticks', async ({ page }) => {
   await expect(page.locator('.outline')).toContainText('worker-1: done worker-2: not started');
   await expect(tick).not.toBeChecked();
   expect(await copy(page, drain)).toMatch(/^NODE=worker-2\n/);
+  await expect(
+    page.getByRole('button', { name: /^Copy.*Upgrade kubeadm on the worker.*worker-2/ }),
+  ).toBeVisible();
   await press('worker-1: done');
   await expect(tick).toBeChecked();
+  await press('Clear the checkmarks of worker-1');
+  await expect(tick).not.toBeChecked();
 });
 
 test('a join command is copied, but never stored, printed or exported', async ({ page }) => {

@@ -7,6 +7,7 @@ import { nameHosts, type Surroundings } from '../values/name-hosts.ts';
 export interface Block {
   /** Its section's. */
   readonly anchor: string;
+  readonly heading: string;
   readonly title: string;
   readonly code: string;
 }
@@ -37,11 +38,12 @@ export class BlockView {
 
   show(entries: Entries, surroundings: Surroundings): void {
     const figure = this.#figure;
-    const { code, title } = this.block;
+    const { code, heading, title } = this.block;
     const words = quoteValues(entries.values);
     this.#lacking = listLacking(code, entries);
     const [lacking] = this.#lacking;
-    setText(figure.querySelector('.title')!, nameHosts(title, entries.values, surroundings));
+    const hosts = nameHosts(title, entries.values, surroundings);
+    setText(figure.querySelector('.title')!, hosts);
 
     const filled = fillBlock(code, words);
     if (filled !== this.#shown) {
@@ -52,6 +54,7 @@ export class BlockView {
 
     const copy = figure.querySelector<HTMLButtonElement>('.copy button')!;
     copy.dataset['code'] = lacking === undefined ? filled.trimEnd() : '';
+    copy.setAttribute('aria-label', `Copy to clipboard: ${heading}. ${hosts}`);
     copy.disabled = lacking !== undefined;
     this.#notice.hidden = lacking === undefined;
     if (lacking === undefined) return;

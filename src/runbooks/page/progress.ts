@@ -1,8 +1,18 @@
 /* How far each host has got through the steps that are repeated for it. */
 import type { Repeat } from '../repeats.ts';
+import { BLOCK } from '../values/fill.ts';
 import type { PageData } from './page-data.ts';
-import { countDone, findCurrentHost, listMembers, listTicked, setTick, UNNAMED } from './run.ts';
-import type { Run } from './run.ts';
+import {
+  countDone,
+  enter,
+  findCurrentHost,
+  listMembers,
+  listTicked,
+  setTick,
+  UNNAMED,
+  type Run,
+  type Ticks,
+} from './run.ts';
 
 export function formatProgress(run: Run, repeat: Repeat, host: string): string {
   const name = host === UNNAMED ? 'No name' : host;
@@ -20,6 +30,39 @@ export function listUnfinished(page: PageData, run: Run, repeat: Repeat): string
     .filter((host) => host === UNNAMED || countDone(run, repeat, host) < repeat.steps.length);
 }
 
+/** The hosts that had these steps for another version, and that nothing rules out for this one. */
+export function listEarlierHosts(page: PageData, run: Run, repeat: Repeat): string[] {
+  const hosts = Object.values(run.otherVersions ?? {}).flatMap((ticks) =>
+    listTicked(ticks, repeat),
+  );
+  const isAccepted = (host: string): boolean =>
+    findCurrentHost(page, enter(run, repeat.key, host), repeat) === host;
+  return [...new Set(hosts)].filter((host) => host !== UNNAMED && isAccepted(host));
+}
+
+export function findDrain(page: PageData, repeat: Repeat): string | undefined {
+  return findStepThatRuns(page, repeat, 'kubectl drain');
+}
+
+/** The hosts that were drained among these steps, and not uncordoned, for any version. */
+export function listCordoned(page: PageData, run: Run, repeat: Repeat): string[] {
+  const drain = findDrain(page, repeat);
+  const uncordon = findStepThatRuns(page, repeat, 'kubectl uncordon');
+  if (drain === undefined || uncordon === undefined) return [];
+  const listAt = (ticks: Ticks, step: string): string[] => listTicked(ticks, { steps: [step] });
+  const hosts = [run, ...Object.values(run.otherVersions ?? {})].flatMap((ticks) =>
+    listAt(ticks, drain).filter((host) => !listAt(ticks, uncordon).includes(host)),
+  );
+  const uncordoned = listAt(run, uncordon);
+  return [...new Set(hosts)].filter((host) => host !== UNNAMED && !uncordoned.includes(host));
+}
+
+function findStepThatRuns(page: PageData, { steps }: Repeat, command: string): string | undefined {
+  const runsIt = (text: string): boolean =>
+    [...text.matchAll(BLOCK)].some(([block]) => block.includes(command));
+  return page.sections.find(({ anchor, text }) => steps.includes(anchor) && runsIt(text))?.anchor;
+}
+
 export function tickAll(page: PageData, run: Run, { steps }: Repeat): Run {
   return steps.reduce((now, step) => setTick(page, now, step, true) ?? now, run);
 }
@@ -30,7 +73,10 @@ export function mayBeTypo(page: PageData, run: Run, repeat: Repeat, host: string
   if (!current || listTicked(run, repeat).includes(current)) return false;
   const covered = page.repeats.filter(({ key }) => repeat.covers.includes(key));
   const known = [...listMembers(run), ...covered.flatMap((other) => listTicked(run, other))];
-  return host === UNNAMED || !known.includes(host);
+  // A drain fails on a misspelled name, so one that worked shows that the node exists.
+  const drain = findDrain(page, repeat);
+  const drained = drain === undefined ? [] : listTicked(run, { steps: [drain] });
+  return host === UNNAMED || ![...known, ...drained].includes(host);
 }
 
 export function clearTicks(run: Run, { steps }: Repeat, host: string): Run {

@@ -1,6 +1,6 @@
 /*
  * The controls of steps that are repeated for each host: a list of the hosts below the field, the
- * way to the next one below the last step, and a summary in the outline.
+ * way to the next one below the last step, a warning above a drain, and a summary in the outline.
  */
 import { setText } from '../../ui/translation/original-text.ts';
 import type { Repeat } from '../repeats.ts';
@@ -9,7 +9,10 @@ import type { FieldView } from './field-view.ts';
 import type { PageData } from './page-data.ts';
 import {
   clearTicks,
+  findDrain,
   formatProgress,
+  listCordoned,
+  listEarlierHosts,
   listUnfinished,
   mayBeTypo,
   moveTicks,
@@ -33,6 +36,7 @@ export class RepeatView {
   readonly #change: (run: Run) => void;
   readonly #hosts = createBox('q-hosts');
   readonly #ending = createBox('q-next-host');
+  readonly #drainWarning = createBox('q-drain-warning');
   readonly #summary = document.createElement('li');
   /** Each step's heading is followed by the host that its tick is for. */
   readonly #labels: readonly HTMLElement[];
@@ -50,6 +54,8 @@ export class RepeatView {
     const last = repeat.steps.at(-1)!;
     const following = page.sections[page.sections.findIndex(({ anchor }) => anchor === last) + 1]!;
     document.getElementById(following.anchor)!.parentElement!.before(this.#ending);
+    const drain = findDrain(page, repeat);
+    if (drain) document.getElementById(drain)!.parentElement!.after(this.#drainWarning);
     this.#summary.className = 'q-host-summary';
     document.querySelector(`.outline a[href="#${last}"]`)!.parentElement!.after(this.#summary);
     this.#labels = repeat.steps.map((step) => {
@@ -67,7 +73,9 @@ export class RepeatView {
   show(run: Run): void {
     const repeat = this.#repeat;
     const current = findCurrentHost(this.#page, run, repeat);
-    const hosts = listHosts(this.#page, run, repeat);
+    // Any node can be the first, so that part doesn't suggest one.
+    const earlier = repeat.next === undefined ? [] : listEarlierHosts(this.#page, run, repeat);
+    const hosts = [...new Set([...earlier, ...listHosts(this.#page, run, repeat)])];
     const unfinished = listUnfinished(this.#page, run, repeat);
     if (current !== undefined && countDone(run, repeat, current) > 0) this.#wasChosen = false;
     // Outside a part that goes on to a next host, a finished one may have been misspelled too.
@@ -83,9 +91,12 @@ export class RepeatView {
     this.#hosts.replaceChildren(
       ...hosts.map((host) => this.#renderHost(run, host, host === current)),
       ...this.#renderUnassigned(run),
+      ...this.#renderOtherVersions(run),
+      ...this.#renderClear(run, current),
       ...noted.map((host) => this.#renderNote(run, host, current)),
       ...this.#renderUndo(run),
     );
+    this.#drainWarning.replaceChildren(...this.#renderCordoned(run, current));
     this.#ending.replaceChildren(...(current ? this.#renderEnding(run, current, hosts) : []));
   }
 
@@ -105,6 +116,41 @@ export class RepeatView {
     if (!name || run.texts[key]) return [];
     const use = (): void => this.#select(enter(run, variable, ''), name);
     return [createButton(`Use ${name}, which you entered earlier`, use)];
+  }
+
+  /** Says where the ticks and the name went, until this version has ticks of its own. */
+  #renderOtherVersions(run: Run): HTMLElement[] {
+    const versions = Object.entries(run.otherVersions ?? {})
+      .filter(([, ticks]) => listTicked(ticks, this.#repeat).length > 0)
+      .map(([version]) => version);
+    if (versions.length === 0 || listTicked(run, this.#repeat).length > 0) return [];
+    const note = document.createElement('p');
+    note.append(
+      `Each version has its own checkmarks. To see those for ${versions.join(' or ')}, enter that version again.`,
+    );
+    return [note];
+  }
+
+  #renderClear(run: Run, current: string | undefined): HTMLElement[] {
+    const repeat = this.#repeat;
+    if (!current || countDone(run, repeat, current) < repeat.steps.length) return [];
+    const note = document.createElement('p');
+    const clear = (): void => this.#changeWithUndo(run, clearTicks(run, repeat, current));
+    note.append(`${current} is done. `, createButton(`Clear the checkmarks of ${current}`, clear));
+    return [note];
+  }
+
+  #renderCordoned(run: Run, current: string | undefined): HTMLElement[] {
+    return this.#page.repeats
+      .flatMap((repeat) => listCordoned(this.#page, run, repeat))
+      .filter((host) => host !== current)
+      .map((host) => {
+        const warning = document.createElement('p');
+        warning.append(
+          `${host} may still be cordoned. Finish its steps before you drain another node.`,
+        );
+        return warning;
+      });
   }
 
   /** The ticks never follow an edited name by themselves, because it may be the next host's. */

@@ -65,7 +65,7 @@ function checkHost(page: PageData, run: Run, repeat: Repeat, host: string): stri
     );
   return (
     owner &&
-    `${host} can’t be in this part, because it’s under “${owner.heading}”. If that’s a mistake, clear its checkmarks and name there.`
+    `${host} doesn’t need these steps, because it’s under “${owner.heading}”. If that’s a mistake, clear its checkmarks and name there.`
   );
 }
 
@@ -88,7 +88,7 @@ export function findCurrentHost(page: PageData, run: Run, repeat: Repeat): strin
 }
 
 /** The hosts that have a tick among these steps. */
-export function listTicked({ doneOn }: Run, { steps }: Pick<Repeat, 'steps'>): string[] {
+export function listTicked({ doneOn }: Ticks, { steps }: Pick<Repeat, 'steps'>): string[] {
   return [...new Set(doneOn.filter(({ step }) => steps.includes(step)).map(({ host }) => host))];
 }
 
@@ -151,7 +151,9 @@ function switchVersion(run: Run, earlier: string | undefined): Run {
   if (earlier === undefined || earlier === version || !hasBegun) return { ...run, version };
 
   const otherVersions = { ...others, [earlier]: { done, doneOn } };
-  return { ...run, done: [], doneOn: [], ...kept, version, otherVersions };
+  // The last upgrade ended on its last nodes, which the next one doesn't start with.
+  const texts = Object.fromEntries(Object.entries(run.texts).filter(([key]) => key in fields));
+  return { texts, done: [], doneOn: [], ...kept, version, otherVersions };
 }
 
 export function isFinished(page: PageData, run: Run): boolean {

@@ -105,11 +105,8 @@ export class RunbookPage {
       })),
     );
     return [...document.querySelectorAll('pre[data-language="sh"]')].map((pre, at) => {
-      const block = sources[at]!;
       const figure = pre.parentElement!;
-      const name = `Copy to clipboard: ${block.heading}. ${block.title}`;
-      figure.querySelector('.copy button')!.setAttribute('aria-label', name);
-      return new BlockView(figure, block, (variable) => this.#goTo(variable, figure));
+      return new BlockView(figure, sources[at]!, (variable) => this.#goTo(variable, figure));
     });
   }
 

@@ -1,7 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { formatMarkdown } from '../../../src/runbooks/page/format-markdown.ts';
 import { describePage, type PageData } from '../../../src/runbooks/page/page-data.ts';
-import { formatProgress, mayBeTypo, tickAll } from '../../../src/runbooks/page/progress.ts';
+import {
+  formatProgress,
+  listCordoned,
+  listEarlierHosts,
+  mayBeTypo,
+  tickAll,
+} from '../../../src/runbooks/page/progress.ts';
 import {
   EMPTY_RUN,
   enter,
@@ -46,11 +52,41 @@ describe('an upgrade', () => {
   test('never takes a node that an earlier part upgraded for a typo', () => {
     const upgraded = finish(finish(EMPTY_RUN, first, 'cp-1'), others, 'cp-2');
     const moveOn = (from: string): Run => {
-      const drained = setTick(page, enter(upgraded, kubelets.key, from), kubelets.steps[0]!, true)!;
-      return enter(drained, kubelets.key, 'cp-2');
+      const begun = setTick(page, enter(upgraded, kubelets.key, from), kubelets.steps[1]!, true)!;
+      return enter(begun, kubelets.key, 'cp-2');
     };
     expect(mayBeTypo(page, moveOn('cp-1'), kubelets, 'cp-1')).toBe(false);
     expect(mayBeTypo(page, moveOn('cp-22'), kubelets, 'cp-22')).toBe(true);
+  });
+
+  test('never takes a drained node for a typo', () => {
+    const moveOn = (step: string): Run => {
+      const begun = setTick(page, enter(EMPTY_RUN, workers.key, 'worker-1'), step, true)!;
+      return enter(begun, workers.key, 'worker-2');
+    };
+    expect(mayBeTypo(page, moveOn('upgrade-kubeadm-on-the-worker'), workers, 'worker-1')).toBe(
+      true,
+    );
+    expect(mayBeTypo(page, moveOn('drain-the-worker'), workers, 'worker-1')).toBe(false);
+  });
+
+  test('knows a cordoned node until it’s uncordoned, also after the version changes', () => {
+    const named = enter(enter(EMPTY_RUN, 'VERSION', '1.36.2'), workers.key, 'worker-1');
+    const drained = setTick(page, named, 'drain-the-worker', true)!;
+    const next = enter(drained, 'VERSION', '1.36.3');
+    const runs = [named, drained, tickAll(page, drained, workers), next];
+    expect(
+      [...runs, finish(next, workers, 'worker-1')].map((run) => listCordoned(page, run, workers)),
+    ).toEqual([[], ['worker-1'], [], ['worker-1'], []]);
+  });
+
+  test('starts the next version with no node named, and remembers the nodes', () => {
+    const start = finish(enter(EMPTY_RUN, 'VERSION', '1.36.2'), first, 'cp-1');
+    const done = finish(finish(start, others, 'cp-2'), others, 'cp-3');
+    const next = enter(done, 'VERSION', '1.37.1');
+    expect(listNamed(page, next, page.steps)).toEqual([]);
+    expect(listEarlierHosts(page, next, others)).toEqual(['cp-2', 'cp-3']);
+    expect(listEarlierHosts(page, enter(next, first.key, 'cp-2'), others)).toEqual(['cp-3']);
   });
 
   test('names only the current node in each part, and starts each without ticks', () => {
