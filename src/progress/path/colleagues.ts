@@ -100,7 +100,7 @@ export function describeExportTime(colleague: Colleague, all: readonly Colleague
   return alike.length > 1 ? `${time} (${alike.indexOf(colleague) + 1})` : time;
 }
 
-/** In the time zone of whoever reads the table. */
+/** In the browser's time zone. */
 function formatExportTime({ exported = '', origin }: TeamFile): string {
   const date = new Date(origin?.atMs ?? NaN);
   const local = new Date(date.getTime() - date.getTimezoneOffset() * 60_000);
