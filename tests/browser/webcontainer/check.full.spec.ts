@@ -34,7 +34,7 @@ test('passes once on a double click, and leaves nothing behind', async ({
     const url = new URL(request.url());
     if (url.origin !== baseURL) foreign.push(url);
   });
-  const { copy, stages, start, verdict } = locate(page);
+  const { copy, report, stages, start, verdict } = locate(page);
   await page.goto('/webcontainer/');
   await page.evaluate(() => {
     localStorage.setItem('quorate:progress:1:essentials-control-plane', '["api-server"]');
@@ -44,6 +44,9 @@ test('passes once on a double click, and leaves nothing behind', async ({
 
   await start.dblclick();
   await expect(verdict).toHaveText(/^(?:Passed|Failed)/, MINUTE);
+  // A failure's output ends the report, and CI keeps only the start of an error.
+  const ending = (await report.textContent())!.slice(-450);
+  expect(await verdict.textContent(), ending).toMatch(/^Passed/);
   await expect(stages).toHaveText(Array(11).fill(/^Passed .* \d+\.\d s$/));
   expect(new Set(foreign.map(({ origin }) => origin))).toEqual(new Set([double.origin]));
   expect(foreign.filter(({ pathname }) => pathname === '/build')).toHaveLength(1);
