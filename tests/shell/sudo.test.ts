@@ -23,3 +23,12 @@ test.each([
   machine.install('/srv/whoami', '#!/bin/sh\necho $A wrapped\n', 0o755);
   expect(runBash('PATH=/srv:$PATH; sudo A=1 whoami', machine).out).toBe(out);
 });
+
+test.each(['timeout 5 whoami', 'env whoami', 'xargs whoami', 'find /srv/whoami -exec whoami \\;'])(
+  '`%s` finds the script too',
+  (line) => {
+    const machine = makeMachine();
+    machine.install('/srv/whoami', '#!/bin/sh\necho wrapped\n', 0o755);
+    expect(runBash(`export PATH=/srv:$PATH; true | ${line}`, machine).out).toBe('wrapped\n');
+  },
+);

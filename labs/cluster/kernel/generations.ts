@@ -142,6 +142,8 @@ export interface Generation {
   readonly hasFatalHooks?: true;
   /** Whether kubectl's `--raw` takes a whole URL, and refuses a relative path. */
   readonly rawTakesUrls?: true;
+  /** Whether `timeout`, `env`, `xargs` and the like find scripts, and not only programs. */
+  readonly spawnsScripts?: true;
   /**
    * Whether an owner in foreground deletion goes as soon as a dependent's reference stops blocking
    * it, and the garbage collector unblocks the references that may form a cycle.
@@ -258,6 +260,7 @@ const tenth: Generation = {
   ...ninth,
   hasFatalHooks: true,
   rawTakesUrls: true,
+  spawnsScripts: true,
   unblocksOwners: true,
 };
 

@@ -17,7 +17,6 @@ import {
   type Program,
   type Task,
 } from '../../cluster/kernel/index.ts';
-import { DEFAULT_PATH, processEnvironmentOf, resolvePath } from '../../cluster/machine/index.ts';
 import { suggestAlternative } from '../bash/alternatives.ts';
 import { parseOptions } from '../getopt.ts';
 import { spawnChild } from '../procps/spawn-child.ts';
@@ -64,10 +63,7 @@ const sudo: Program = function* (process, argv, environment) {
 };
 
 function* run(process: Process, words: readonly string[], env: Environment): Task<number> {
-  // Only bash can start a script. In earlier generations, sudo didn't find scripts.
-  const needsBash = process.kernel.settings.hasExactTools && isScript(process, words[0]!, env);
-  const argv = needsBash ? ['/bin/bash', '-c', 'exec "$@"', 'sudo', ...words] : words;
-  const child = spawnChild(process, argv, env);
+  const child = spawnChild(process, words, env, process.kernel.settings.hasExactTools);
   if ('why' in child) {
     yield* process.warn(
       `sudo: ${words[0]}: command not found\n${suggestAlternative(words[0]!, process) ?? ''}`,
@@ -76,16 +72,6 @@ function* run(process: Process, words: readonly string[], env: Environment): Tas
   }
   process.hold({ release: () => child.signal('SIGTERM') });
   return exitStatus(yield* wait(child.exited));
-}
-
-/** Whether a command names a script, such as the wrapper that gives etcdctl its certificates. */
-function isScript(process: Process, name: string, env: Environment): boolean {
-  const host = processEnvironmentOf(process);
-  const folders = (env['PATH'] ?? DEFAULT_PATH).split(':');
-  const path = (name.includes('/') ? [name] : folders.map((folder) => `${folder}/${name}`))
-    .map((one) => resolvePath(process.cwd, one))
-    .find((one) => host.files.isFile(one) && (host.files.stat(one)!.mode & 0o111) !== 0);
-  return path !== undefined && host.findProgram(path, process.cwd) === undefined;
 }
 
 export const sudoPrograms: ReadonlyMap<string, Program> = new Map([['/usr/bin/sudo', sudo]]);

@@ -52,5 +52,6 @@ export const flagSamples: Readonly<Record<Flag, readonly [sample: string, comman
   createsRegistrySecrets: ['e83553bdb/generation-8-registry-secret', 'docker-registry'],
   hasFatalHooks: ['acd1a66ea/generation-9', 'PostStartHook'],
   rawTakesUrls: ['acd1a66ea/generation-9', '--raw'],
+  spawnsScripts: ['a8d1930a3/generation-9-scripts', 'timeout 20 etcdctl'],
   unblocksOwners: ['acd1a66ea/generation-9', '--cascade=foreground'],
 };

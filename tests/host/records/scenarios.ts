@@ -86,6 +86,11 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
       "ssh cp-3 'grep -r PostStartHook /var/log/pods'",
     ],
   },
+  'generation-9-scripts': {
+    lab: 'playground/stacked-1-2',
+    generation: 9,
+    lines: ["ssh cp-1 'timeout 20 etcdctl member list'"],
+  },
   'generation-8-rules': { lab: 'playground/etcd-1', generation: 8, lines: ['mkdir rules'] },
   'generation-8-registry-secret': {
     lab: 'playground/stacked-1-2',
