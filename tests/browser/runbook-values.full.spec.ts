@@ -134,6 +134,7 @@ test('each node of an upgrade has its own name and ticks', async ({ page }) => {
   await worker.fill('worker-1');
   await expect(firstTick).not.toBeChecked();
   await press('Fix a typo');
+  await expect(page.getByText('The checkmarks of wroker-1 now belong to worker-1.')).toBeVisible();
   await press('Undo that');
   await press('Fix a typo');
   await expect(firstTick).toBeChecked();

@@ -6,6 +6,7 @@ import {
   countDone,
   enter,
   findCurrentHost,
+  listHosts,
   listMembers,
   listTicked,
   setTick,
@@ -71,12 +72,39 @@ export function tickAll(page: PageData, run: Run, { steps }: Repeat): Run {
 export function mayBeTypo(page: PageData, run: Run, repeat: Repeat, host: string): boolean {
   const current = findCurrentHost(page, run, repeat);
   if (!current || listTicked(run, repeat).includes(current)) return false;
-  const covered = page.repeats.filter(({ key }) => repeat.covers.includes(key));
-  const known = [...listMembers(run), ...covered.flatMap((other) => listTicked(run, other))];
+  if (host === UNNAMED) return true;
+  // Hosts are usually told apart by a number.
+  if (host.replace(/\D/g, '') !== current.replace(/\D/g, '')) return false;
+  const earlier = listCovered(page, repeat).flatMap((other) => listTicked(run, other));
   // A drain fails on a misspelled name, so one that worked shows that the node exists.
   const drain = findDrain(page, repeat);
   const drained = drain === undefined ? [] : listTicked(run, { steps: [drain] });
-  return host === UNNAMED || ![...known, ...drained].includes(host);
+  return ![...listMembers(run), ...earlier, ...drained].includes(host);
+}
+
+/** Whether every host that's known to need a step has had it. */
+export function isDoneEverywhere(page: PageData, run: Run, repeat: Repeat, step: string): boolean {
+  const ticked = listTicked(run, { steps: [step] });
+  return ticked.length > 0 && listHosts(page, run, repeat).every((host) => ticked.includes(host));
+}
+
+/** Why a host may not be ready for these steps, judging by the parts that come before them. */
+export function findDoubt(
+  page: PageData,
+  run: Run,
+  repeat: Repeat,
+  host: string,
+): string | undefined {
+  const begun = listCovered(page, repeat).filter((other) => listTicked(run, other).length > 0);
+  if (begun.length === 0) return undefined;
+  const own = begun.find((other) => countDone(run, other, host) > 0);
+  if (own === undefined) return `${host} has no checkmarks in the earlier parts. Check its name.`;
+  const isDone = countDone(run, own, host) === own.steps.length;
+  return isDone ? undefined : `${host} hasn’t finished “${own.heading}”.`;
+}
+
+function listCovered({ repeats }: PageData, { covers }: Repeat): Repeat[] {
+  return repeats.filter(({ key }) => covers.includes(key));
 }
 
 export function clearTicks(run: Run, { steps }: Repeat, host: string): Run {

@@ -9,8 +9,10 @@ import type { FieldView } from './field-view.ts';
 import type { PageData } from './page-data.ts';
 import {
   clearTicks,
+  findDoubt,
   findDrain,
   formatProgress,
+  isDoneEverywhere,
   listCordoned,
   listEarlierHosts,
   listUnfinished,
@@ -29,6 +31,13 @@ import {
   type Run,
 } from './run.ts';
 
+interface Change {
+  readonly before: Run;
+  readonly after: Run;
+  /** What it did, in a sentence. */
+  readonly result: string;
+}
+
 export class RepeatView {
   readonly #page: PageData;
   readonly #repeat: Repeat;
@@ -42,7 +51,7 @@ export class RepeatView {
   readonly #labels: readonly HTMLElement[];
   /** Whether a button chose the current host, which rules out a corrected typo. */
   #wasChosen = false;
-  #undo: { readonly before: Run; readonly after: Run } | undefined;
+  #undo: Change | undefined;
 
   constructor(page: PageData, repeat: Repeat, field: FieldView, change: (run: Run) => void) {
     this.#page = page;
@@ -78,14 +87,15 @@ export class RepeatView {
     const hosts = [...new Set([...earlier, ...listHosts(this.#page, run, repeat)])];
     const unfinished = listUnfinished(this.#page, run, repeat);
     if (current !== undefined && countDone(run, repeat, current) > 0) this.#wasChosen = false;
-    // Outside a part that goes on to a next host, a finished one may have been misspelled too.
+    // The one host of such a part can only have been replaced by mistake, or to correct its name.
     const isSingle = repeat.next === undefined && hasOwnName(repeat);
-    const noted = isSingle
-      ? listTicked(run, repeat).filter((host) => host !== current)
-      : unfinished;
+    const noted = listTicked(run, repeat)
+      .filter((host) => host !== current)
+      .filter((host) => isSingle || unfinished.includes(host) || this.#offersRename(run, host));
     for (const label of this.#labels) setText(label, current ?? '');
-    for (const step of unfinished.length > 0 ? repeat.steps : []) {
-      document.querySelector(`.outline a[href="#${step}"]`)!.classList.remove('is-done');
+    for (const step of repeat.steps) {
+      const link = document.querySelector(`.outline a[href="#${step}"]`)!;
+      link.classList.toggle('is-done', isDoneEverywhere(this.#page, run, repeat, step));
     }
     setText(this.#summary, this.#formatHosts(run, hosts));
     this.#hosts.replaceChildren(
@@ -96,7 +106,7 @@ export class RepeatView {
       ...noted.map((host) => this.#renderNote(run, host, current)),
       ...this.#renderUndo(run),
     );
-    this.#drainWarning.replaceChildren(...this.#renderCordoned(run, current));
+    this.#drainWarning.replaceChildren(...this.#renderWarnings(run, current));
     this.#ending.replaceChildren(...(current ? this.#renderEnding(run, current, hosts) : []));
   }
 
@@ -124,77 +134,83 @@ export class RepeatView {
       .filter(([, ticks]) => listTicked(ticks, this.#repeat).length > 0)
       .map(([version]) => version);
     if (versions.length === 0 || listTicked(run, this.#repeat).length > 0) return [];
-    const note = document.createElement('p');
-    note.append(
-      `Each version has its own checkmarks. To see those for ${versions.join(' or ')}, enter that version again.`,
-    );
-    return [note];
+    const hint = `To see those for ${versions.join(' or ')}, enter that version again.`;
+    return [createNote(`Each version has its own checkmarks. ${hint}`)];
   }
 
   #renderClear(run: Run, current: string | undefined): HTMLElement[] {
     const repeat = this.#repeat;
     if (!current || countDone(run, repeat, current) < repeat.steps.length) return [];
-    const note = document.createElement('p');
-    const clear = (): void => this.#changeWithUndo(run, clearTicks(run, repeat, current));
-    note.append(`${current} is done. `, createButton(`Clear the checkmarks of ${current}`, clear));
-    return [note];
+    return [createNote(`${current} is done.`, this.#offerClear(run, current))];
   }
 
-  #renderCordoned(run: Run, current: string | undefined): HTMLElement[] {
-    return this.#page.repeats
+  #renderWarnings(run: Run, current: string | undefined): HTMLElement[] {
+    const cordoned = this.#page.repeats
       .flatMap((repeat) => listCordoned(this.#page, run, repeat))
       .filter((host) => host !== current)
-      .map((host) => {
-        const warning = document.createElement('p');
-        warning.append(
-          `${host} may still be cordoned. Finish its steps before you drain another node.`,
-        );
-        return warning;
-      });
+      .map(
+        (host) => `${host} may still be cordoned. Finish its steps before you drain another node.`,
+      );
+    const doubt = current && findDoubt(this.#page, run, this.#repeat, current);
+    return [...cordoned, ...(doubt ? [doubt] : [])].map((text) => createNote(text));
   }
 
   /** The ticks never follow an edited name by themselves, because it may be the next host's. */
   #renderNote(run: Run, host: string, current: string | undefined): HTMLElement {
     const repeat = this.#repeat;
-    const note = document.createElement('p');
-    const offer = (label: string, after: Run): void =>
-      note.append(
-        ' ',
-        createButton(label, () => this.#changeWithUndo(run, after)),
-      );
-    const isTypo = mayBeTypo(this.#page, run, repeat, host);
+    const offerMove = (label: string, result: string): HTMLElement[] =>
+      this.#offersRename(run, host)
+        ? [
+            this.#offer(label, {
+              before: run,
+              after: moveTicks(run, repeat, host, current!),
+              result,
+            }),
+          ]
+        : [];
     if (host === UNNAMED) {
-      note.append('Some checkmarks have no name.');
-      if (isTypo) offer(`Move them to ${current}`, moveTicks(run, repeat, host, current!));
-      return note;
+      const move = offerMove(`Move them to ${current}`, `They now belong to ${current}.`);
+      return createNote('Some checkmarks have no name.', ...move);
     }
 
     const isDone = countDone(run, repeat, host) === repeat.steps.length;
-    note.append(`${host} ${isDone ? 'is already done' : 'isn’t finished'}. `);
-    note.append(createButton(`Go back to ${host}`, () => this.#select(run, host)));
-    if (isTypo && !this.#wasChosen) {
-      offer(`Fix a typo: rename ${host} to ${current}`, moveTicks(run, repeat, host, current!));
-    }
-    offer(`Clear the checkmarks of ${host}`, clearTicks(run, repeat, host));
-    return note;
+    return createNote(
+      `${host} ${isDone ? 'is already done' : 'isn’t finished'}.`,
+      createButton(`Go back to ${host}`, () => this.#select(run, host)),
+      ...offerMove(
+        `Fix a typo: rename ${host} to ${current}`,
+        `The checkmarks of ${host} now belong to ${current}.`,
+      ),
+      this.#offerClear(run, host),
+    );
   }
 
-  #changeWithUndo(before: Run, after: Run): void {
-    this.#undo = { before, after };
-    this.#change(after);
-    this.#field.focus();
+  #offersRename(run: Run, host: string): boolean {
+    return (host === UNNAMED || !this.#wasChosen) && mayBeTypo(this.#page, run, this.#repeat, host);
+  }
+
+  #offerClear(run: Run, host: string): HTMLElement {
+    const after = clearTicks(run, this.#repeat, host);
+    const result = `The checkmarks of ${host} were cleared.`;
+    return this.#offer(`Clear the checkmarks of ${host}`, { before: run, after, result });
+  }
+
+  #offer(label: string, change: Change): HTMLElement {
+    return createButton(label, () => {
+      this.#undo = change;
+      this.#change(change.after);
+      this.#field.focus();
+    });
   }
 
   #renderUndo(run: Run): HTMLElement[] {
     if (this.#undo?.after !== run) return [];
-    const { before } = this.#undo;
-    const note = document.createElement('p');
+    const { before, result } = this.#undo;
     const undo = (): void => {
       this.#change(before);
       this.#field.focus();
     };
-    note.append('The checkmarks were changed. ', createButton('Undo that', undo));
-    return [note];
+    return [createNote(result, createButton('Undo that', undo))];
   }
 
   #renderEnding(run: Run, current: string, hosts: readonly string[]): HTMLElement[] {
@@ -229,4 +245,10 @@ function createBox(className: string): HTMLElement {
   const box = document.createElement('div');
   box.className = `${className} not-content`;
   return box;
+}
+
+function createNote(text: string, ...buttons: HTMLElement[]): HTMLElement {
+  const note = document.createElement('p');
+  note.append(text, ...buttons.flatMap((button) => [' ', button]));
+  return note;
 }

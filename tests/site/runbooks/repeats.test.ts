@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { formatMarkdown } from '../../../src/runbooks/page/format-markdown.ts';
 import { describePage, type PageData } from '../../../src/runbooks/page/page-data.ts';
 import {
+  findDoubt,
   formatProgress,
+  isDoneEverywhere,
   listCordoned,
   listEarlierHosts,
   mayBeTypo,
@@ -50,24 +52,44 @@ describe('an upgrade', () => {
   });
 
   test('never takes a node that an earlier part upgraded for a typo', () => {
-    const upgraded = finish(finish(EMPTY_RUN, first, 'cp-1'), others, 'cp-2');
+    const upgraded = finish(finish(EMPTY_RUN, first, 'east-2'), others, 'cp-2');
     const moveOn = (from: string): Run => {
       const begun = setTick(page, enter(upgraded, kubelets.key, from), kubelets.steps[1]!, true)!;
       return enter(begun, kubelets.key, 'cp-2');
     };
-    expect(mayBeTypo(page, moveOn('cp-1'), kubelets, 'cp-1')).toBe(false);
-    expect(mayBeTypo(page, moveOn('cp-22'), kubelets, 'cp-22')).toBe(true);
+    expect(mayBeTypo(page, moveOn('east-2'), kubelets, 'east-2')).toBe(false);
+    expect(mayBeTypo(page, moveOn('cp2'), kubelets, 'cp2')).toBe(true);
   });
 
-  test('never takes a drained node for a typo', () => {
-    const moveOn = (step: string): Run => {
-      const begun = setTick(page, enter(EMPTY_RUN, workers.key, 'worker-1'), step, true)!;
-      return enter(begun, workers.key, 'worker-2');
-    };
-    expect(mayBeTypo(page, moveOn('upgrade-kubeadm-on-the-worker'), workers, 'worker-1')).toBe(
+  test.each([
+    ['wroker-2', 'upgrade-kubeadm-on-the-worker', true],
+    ['worker-1', 'upgrade-kubeadm-on-the-worker', false],
+    ['spare-2', 'drain-the-worker', false],
+  ])('may take %s, after %s, for a typo of worker-2: %s', (host, step, isTypo) => {
+    const begun = setTick(page, enter(EMPTY_RUN, workers.key, host), step, true)!;
+    expect(mayBeTypo(page, enter(begun, workers.key, 'worker-2'), workers, host)).toBe(isTypo);
+  });
+
+  test('calls a step done only when every known node has had it', () => {
+    const upgraded = finish(finish(EMPTY_RUN, first, 'cp-1'), others, 'cp-2');
+    const half = finish(upgraded, kubelets, 'cp-1');
+    const runs = [upgraded, half, enter(finish(half, kubelets, 'cp-2'), kubelets.key, '')];
+    const step = kubelets.steps[0]!;
+    expect(runs.map((run) => isDoneEverywhere(page, run, kubelets, step))).toEqual([
+      false,
+      false,
       true,
-    );
-    expect(mayBeTypo(page, moveOn('drain-the-worker'), workers, 'worker-1')).toBe(false);
+    ]);
+  });
+
+  test('doubts a kubelet whose control plane wasn’t upgraded', () => {
+    const named = enter(finish(EMPTY_RUN, first, 'cp-1'), others.key, 'cp-2');
+    const run = setTick(page, named, others.steps[0]!, true)!;
+    expect(findDoubt(page, run, kubelets, 'cp-1')).toBeUndefined();
+    expect(findDoubt(page, run, kubelets, 'cp-2')).toContain('hasn’t finished “Upgrade the other');
+    expect(findDoubt(page, run, kubelets, 'worker-1')).toContain('Check its name');
+    expect(findDoubt(page, run, workers, 'worker-1')).toBeUndefined();
+    expect(findDoubt(page, EMPTY_RUN, kubelets, 'cp-1')).toBeUndefined();
   });
 
   test('knows a cordoned node until it’s uncordoned, also after the version changes', () => {
