@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { SECOND } from '../../labs/cluster/kernel/index.ts';
 import { compileLab } from '../../labs/host/markdown/index.ts';
-import { StepChecks } from '../../labs/host/markdown/step-checks.ts';
+import { StepChecks, type CheckFailure } from '../../labs/host/markdown/step-checks.ts';
 import { openSession } from '../../labs/host/open-session.ts';
 import type { Session } from '../../labs/host/session.ts';
 import { fence, frontmatter, read } from './lab-files.ts';
@@ -15,6 +15,12 @@ const settings = frontmatter(
 );
 let session: Session;
 
+interface Checked {
+  readonly failure: CheckFailure | undefined;
+  /** What the reader is told. */
+  readonly message: string | undefined;
+}
+
 beforeAll(async () => {
   session = await openSession({ lesson: compileLab(read(settings)) });
 }, 120_000);
@@ -25,14 +31,19 @@ function wait(seconds: number): void {
 
 /** `passed`, the program that got no answer, or else the exit code. */
 function judge(line: string, info = 'sh check'): string {
+  const { failure } = runCheck(line, info);
+  if (failure === undefined) return 'passed';
+  return failure.unanswered?.command.split(' ')[0] ?? `exit ${failure.outcome}`;
+}
+
+function runCheck(line: string, info = 'sh check'): Checked {
   const { steps } = read(settings, fence(info, line));
   const { id } = steps[0]!;
   const checks = new StepChecks(session.cluster, steps);
   while (checks.failure === undefined && checks.findProblem(id) !== undefined) wait(0.1);
-  const { failure } = checks;
+  const checked = { failure: checks.failure, message: checks.findProblem(id) };
   checks.skipPassed([id]);
-  if (failure === undefined) return 'passed';
-  return failure.unanswered?.split(' ')[0] ?? `exit ${failure.outcome}`;
+  return checked;
 }
 
 function expectVerdicts(verdicts: Record<string, string>): void {
@@ -79,6 +90,18 @@ test('a check for an absence passes while its clients get an answer', () => {
   });
 });
 
+test('a mistyped or denied command is neither an absence nor an outage', () => {
+  expectVerdicts({
+    '! kubectl get pdos | grep web': 'exit 1',
+    'test -z "$(kubectl get pdos)"': 'exit 1',
+    '! kubectl get crontabs': 'passed',
+    'kubectl get crontabs 2>&1 | grep "resource type"': 'passed',
+  });
+  const lines = ['! kubectl get pods -o wdie | grep web', '! kubectl get pods --as=bob | grep web'];
+  const reasons = lines.map((line) => runCheck(line).failure?.unanswered?.reason);
+  expect(reasons).toEqual(['unsent', 'denied']);
+});
+
 test('it fails once they don’t', () => {
   const faults = [
     'lab stop cp-1 kube-apiserver',
@@ -92,6 +115,7 @@ test('it fails once they don’t', () => {
   session.input({ type: 'type', terminal: 'workstation', text: `${faults.join('; ')}\r` });
   wait(50);
   expectVerdicts(ABSENCES);
+  expect(runCheck('! kubectl get pods | grep web').message).toContain('kubectl gets no answer');
 });
 
 test('a check that shows the outage passes', () => {

@@ -18,6 +18,12 @@ export interface ClientRun {
  */
 export type Asked = 'question' | 'attempt' | 'health';
 
+/** A client that has no answer to its question. `unsent` is usually a mistake in the command. */
+export interface Silence {
+  readonly command: string;
+  readonly reason: 'unreachable' | 'denied' | 'unsent';
+}
+
 /** Source: curl(1), for errors in DNS, TCP and TLS, timeouts, and empty or cut-off replies */
 const CURL_CODES = [6, 7, 18, 28, 35, 52, 55, 56, 58, 60, 77];
 const DIG_NO_REPLY = 9;
@@ -51,6 +57,14 @@ export function adviseTimeLimit(command: string): string {
 export function describeRun({ process }: ClientRun): string {
   const [path = '', ...words] = process.command;
   return [baseName(path), ...words].join(' ');
+}
+
+export function findSilence(run: ClientRun): Silence {
+  const command = describeRun(run);
+  if (DENIED.includes(run.status ?? 0)) return { command, reason: 'denied' };
+  const isUnsent =
+    command.startsWith('kubectl ') && run.connection === 'none' && Boolean(run.process.exit?.code);
+  return { command, reason: isUnsent ? 'unsent' : 'unreachable' };
 }
 
 export function isUnanswered(run: ClientRun): boolean {

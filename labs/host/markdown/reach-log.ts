@@ -20,7 +20,14 @@ import {
   type ResultUses,
   type Stage,
 } from '../../shell/bash/check-observer.ts';
-import { classifyRun, describeRun, isUnanswered, type ClientRun } from './client-runs.ts';
+import {
+  classifyRun,
+  describeRun,
+  findSilence,
+  isUnanswered,
+  type ClientRun,
+  type Silence,
+} from './client-runs.ts';
 
 interface Entry extends ClientRun {
   /** As it was at the start, since an orphan gets another. */
@@ -47,12 +54,12 @@ export class ReachLog implements CheckObserver, Tap {
     cause.onSpawn = (process) => this.#add(process);
   }
 
-  /** The command of the first such client. */
-  findUnanswered(): string | undefined {
+  /** The first such client. */
+  findUnanswered(): Silence | undefined {
     const found = [...this.#entries.values()].find(
       (entry) => isUnanswered(entry) && !isExpected(entry),
     );
-    return found && describeRun(found);
+    return found && findSilence(found);
   }
 
   /** The last client that was still waiting for an answer when the check was killed. */

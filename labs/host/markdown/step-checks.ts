@@ -4,12 +4,13 @@ import type { CheckBlock, MarkdownStep } from '../../markdown/index.ts';
 import type { Cluster } from '../../topology/cluster.ts';
 import type { HiddenResult } from '../player/hidden.ts';
 import { CheckSchedule, runShellCheck, type Checking } from '../steps/shell-check.ts';
-import { findFailedLookup, findUnknownProgram, NOT_FOUND } from './failures.ts';
+import type { Silence } from './client-runs.ts';
+import { findFailedLookup, findUnknownProgram, hidesUnknownType, NOT_FOUND } from './failures.ts';
 import { ReachLog } from './reach-log.ts';
 
 interface CheckResult extends HiddenResult {
   /** The client that got no answer, if that's the only reason why the check failed. */
-  readonly unanswered?: string;
+  readonly unanswered?: Silence;
   /** The client that was still waiting for an answer, if the check timed out. */
   readonly waiting?: string | undefined;
 }
@@ -48,7 +49,12 @@ export class StepChecks {
     if (index < this.#passedCount) return undefined;
     const failure = index === this.#passedCount ? this.failure : undefined;
     if (failure === undefined) return this.#steps[index]!.checks[0]!.message;
-    const { check, host, outcome } = failure;
+    const { check, host, outcome, unanswered } = failure;
+    if (unanswered?.reason === 'unreachable') {
+      // The whole command could give a puzzle away.
+      const [program] = unanswered.command.split(' ');
+      return `This step can’t be checked right now, because ${program} gets no answer.`;
+    }
     if (outcome !== 'off' || this.#offAtStart.includes(host)) return check.message;
     return `This step can’t be checked while ${host} is powered off, because its check runs there.`;
   }
@@ -99,7 +105,9 @@ export class StepChecks {
     );
     network.taps.splice(network.taps.indexOf(log), 1);
     if (result.outcome === 'timeout') return { ...result, waiting: log.findWaiting() };
-    if (result.outcome !== 0 || check.allowsUnreachable) return result;
+    if (result.outcome !== 0) return result;
+    if (hidesUnknownType(check.commands, result.output)) return { ...result, outcome: 1 };
+    if (check.allowsUnreachable) return result;
 
     const unanswered = log.findUnanswered();
     return unanswered === undefined ? result : { ...result, outcome: 1, unanswered };

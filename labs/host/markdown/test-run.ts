@@ -9,7 +9,7 @@ import {
 import { startFailureLog } from '../../shell/bash/failure-log.ts';
 import type { Outcome } from '../player/index.ts';
 import type { Session } from '../session.ts';
-import { adviseTimeLimit } from './client-runs.ts';
+import { adviseTimeLimit, type Silence } from './client-runs.ts';
 import {
   checkVariables,
   diagnose,
@@ -175,6 +175,13 @@ export class TestRun {
   }
 }
 
+const SILENCES: Readonly<Record<Silence['reason'], string>> = {
+  unreachable:
+    'got no answer. If it’s meant to show that something is down, make it a `sh check unreachable` block.',
+  denied: 'was denied access. To show that, add `2>&1` and look for its error.',
+  unsent: 'failed before it asked the API. Correct the command, or its kubeconfig.',
+};
+
 function explainCheck(
   { check, host, outcome, output, unanswered, waiting }: CheckFailure,
   step: MarkdownStep,
@@ -183,9 +190,8 @@ function explainCheck(
   const unfinished = check.commands.find(({ isUnfinished }) => isUnfinished);
   if (unfinished) return new LabFileError(unfinished.line, explainFailure(unfinished, host, 2));
   if (unanswered !== undefined) {
-    const message =
-      `This check proves nothing, because ${quoteCommand({ text: unanswered })} got no answer. ` +
-      'If it’s meant to show that something is down, make it a `sh check unreachable` block.';
+    const command = quoteCommand({ text: unanswered.command });
+    const message = `This check proves nothing, because ${command} ${SILENCES[unanswered.reason]}`;
     return new LabFileError(check.line, message, output);
   }
   const reasons: Partial<Record<Outcome, string>> = {
