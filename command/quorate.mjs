@@ -94,13 +94,10 @@ try {
 async function run(args) {
   // These parse their own arguments.
   if (args[0] === 'test') {
-    await runPacked('lab', ['--test', ...args.slice(1)], 'test:lab -- FILE.md');
     const folders = args.slice(1).filter((arg) => existsSync(arg) && statSync(arg).isDirectory());
-    if (!process.exitCode)
-      await checkFolders(folders).catch((error) => {
-        throw new Error(`\nThe labs passed, but --labs would refuse the folder:\n${error.message}`);
-      });
-    return undefined;
+    // The test prints the report, but only this program knows the site's pages.
+    process.env['QUORATE_REFUSED_FOLDERS'] = JSON.stringify(await listRefusals(folders));
+    return runPacked('lab', ['--test', ...args.slice(1)], 'test:lab -- FILE.md');
   }
   if (args[0] === 'drill') return runPacked('lab', ['--drill', ...args.slice(1)], 'drill');
   if (args[0] === 'adapt') {
@@ -124,17 +121,25 @@ async function run(args) {
 }
 
 /**
- * Throws what `--labs` would, such as for a path's wrong link, which no lab's test can show.
- * @param {string[]} folders @returns {Promise<void>}
+ * What `--labs` would refuse, such as a path's wrong link, which no lab's test can show.
+ * @param {string[]} folders @returns {Promise<{path: string, message: string}[]>}
  */
-async function checkFolders(folders) {
+async function listRefusals(folders) {
+  if (folders.length === 0) return [];
   const reader = await loadReader();
   const ignore = () => undefined;
-  for (const name of folders) {
-    const folder = readLabFolder(name, reader, ignore);
-    const hasPath = folder.labs.some(({ document }) => reader.listPathEntries(document).length > 0);
-    if (hasPath) publishLabs(folder, { base: '/', pages: listSitePages() }, reader, ignore);
-  }
+  return folders.flatMap((path) => {
+    try {
+      const folder = readLabFolder(path, reader, ignore);
+      const hasPath = folder.labs.some(
+        ({ document }) => reader.listPathEntries(document).length > 0,
+      );
+      if (hasPath) publishLabs(folder, { base: '/', pages: listSitePages() }, reader, ignore);
+      return [];
+    } catch (error) {
+      return [{ path, message: /** @type {Error} */ (error).message }];
+    }
+  });
 }
 
 function parse(args) {

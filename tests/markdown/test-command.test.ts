@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { fence, frontmatter } from './lab-files.ts';
 import { runTest } from './run-test.ts';
 
@@ -50,6 +50,18 @@ test('a step can say that it’s skipped on purpose', async () => {
   expect(stdout).toMatch(/a\.md:7: note: .*Skipped on purpose: It needs our cloud\./);
   expect(stdout).toMatch(/\n1 passed, 0 failed, 1 skipped\n$/);
   expect(code).toBe(0);
+});
+
+test('a report has a folder that --labs would refuse, unless it repeats a failure', async () => {
+  const run = (files: Record<string, string>, message: string): ReturnType<typeof runTest> => {
+    vi.stubEnv('QUORATE_REFUSED_FOLDERS', JSON.stringify([{ path: '.', message }]));
+    return runTest(files, '--output', 'junit');
+  };
+  const { code, stdout } = await run({ 'a.md': PASSES, 'b.md': PATH }, 'b.md:4: No such page.');
+  expect(stdout).toMatch(/failures="1".*--labs would refuse this folder:\nb\.md:4: No such/s);
+  expect(code).toBe(1);
+  const repeated = await run({ 'a.md': lab(fence('sh', 'false')) }, 'a.md:1: A mistake.');
+  expect(repeated.stdout).toContain('tests="1" failures="1"');
 });
 
 test('at least one file must be a lab', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { fromCaller } from './caller-path.ts';
-import { isMarkdownPath } from './read-markdown.ts';
+import { formatFinding, isMarkdownPath } from './read-markdown.ts';
 import { testFile, type FileResult } from './test-file.ts';
 import { formatJson, formatJunit, formatTotals } from './test-results.ts';
 
@@ -19,6 +19,11 @@ A page of text, which has nothing to run, is skipped, but at least one file must
   --output FORMAT    text (the default), junit or json. With the last two, the text goes to
                      standard error.
 `;
+
+interface Refusal {
+  readonly path: string;
+  readonly message: string;
+}
 
 const options = {
   help: { type: 'boolean', short: 'h' },
@@ -62,10 +67,28 @@ export async function runTestCommand(
     results.push(await testFile(path, { adaptCall, print }));
   }
   const isUntested = results.every(({ status }) => status === 'skipped');
+  for (const refused of listRefusedFolders(results)) {
+    print(`${formatFinding(refused.path, refused.findings[0]!)}\n`);
+    results.push(refused);
+  }
   if (isUntested) print('\nNothing was tested, because each file is a page of text.');
   print(formatTotals(results));
   if (format) process.stdout.write(format(results));
   return isUntested || results.some(({ status }) => status === 'failed') ? 1 : 0;
+}
+
+/** command/quorate.mjs finds these. A mistake in a file that has already failed is left out. */
+function listRefusedFolders(results: readonly FileResult[]): FileResult[] {
+  const refusals = JSON.parse(process.env['QUORATE_REFUSED_FOLDERS'] ?? '[]') as Refusal[];
+  const failed = results.filter(({ status }) => status === 'failed');
+  return refusals
+    .filter(({ message }) => !failed.some(({ path }) => message.includes(`${path}:`)))
+    .map(({ message, path }) => ({
+      path,
+      status: 'failed',
+      seconds: 0,
+      findings: [{ severity: 'error', message: `--labs would refuse this folder:\n${message}` }],
+    }));
 }
 
 function readArguments(args: string[]) {
