@@ -38,6 +38,9 @@ test.each([
   'docker login -u bob -p Madeup9 registry.example',
   'mysql -uroot -pMadeup9',
   'redis-cli -a Madeup9 ping',
+  'The Grafana password is `Madeup9`.',
+  '| User | Password |\r\n| --- | --- |\r\n| admin | Madeup9 |',
+  'kubectl create secret generic db --from-literal=a=$A \\\n  --from-literal=b=Madeup9',
   'curl -d @a.json https://hooks.slack.com/services/T0/B0/Madeup9',
 ])('finds the credential in %s', (command) => {
   expect(reader.locateCredentials(`ls\n${command}`)).toMatchObject([{ line: 2 }]);
@@ -48,6 +51,8 @@ test.each([
   'curl -u admin:<your password> https://grafana.example',
   'curl -s https://lb:6443/readyz; docker run -u 1000:1000 app',
   'mysql -u root -p shop',
+  'The password is in the vault, and the password is `$PASS`.',
+  'kubectl create secret generic db --from-literal=password=$DB_PASSWORD',
   'docker login -u bob --password-stdin; mkdir -p a',
 ])('finds none in %s', (command) => {
   expect(reader.locateCredentials(command)).toEqual([]);

@@ -30,6 +30,9 @@ const patternsByKind: Readonly<Record<string, readonly RegExp[]>> = {
   'a kubeconfig’s client key': [/\bclient-key-data\\?["']? *:/],
   'a password': [
     ...assignmentsTo('password|passwd|passphrase'),
+    /\bpassword is:? +[`"'“*]+[^\s$<`"'”*]{6}/i,
+    // The head of a Markdown table.
+    /\| *password *\|[^\n]{0,200}\n *\|? *:?-{3}/i,
     /:\/\/[^\s/:@]{1,80}:[^\s/@]{1,200}@/,
     optionOf('curl|etcdctl', String.raw`(?:-u ?|--user[ =])["']?[^\s:]{1,80}:`),
     optionOf('etcdctl', String.raw`user add [^\s:]{1,80}:`),
@@ -56,12 +59,18 @@ const DEFINITION = /^kind: *CustomResourceDefinition\b/m;
 const SECRET_COMMAND =
   /\b(?:kubectl|k)\s.{0,200}?\b(?:create|patch|edit)\s+(?:-\S+\s+(?:[^\s-]\S*\s+)?){0,4}secrets?\b/;
 
+const EMPTY_LITERAL = new RegExp(
+  String.raw`^literal[= ]["']?[\w.-]+=["']?(?:\$[{A-Z]|${PLACEHOLDER})`,
+);
+const COMMAND_LENGTH_MAX = 2_000;
+
 /** Names each kind that the text seems to have, such as "a private key". */
 export function findCredentials(text: string): string[] {
   const kinds = Object.entries(patternsByKind)
     .filter(([, patterns]) => patterns.some((pattern) => pattern.test(text)))
     .map(([kind]) => kind);
-  if (SECRET_COMMAND.test(text) || text.split(/^---/m).some(isSecret)) kinds.push('a Secret');
+  const hasSecret = findSecretCommands(text).length > 0 || text.split(/^---/m).some(isSecret);
+  if (hasSecret) kinds.push('a Secret');
   return kinds;
 }
 
@@ -76,7 +85,7 @@ export function locateCredentials(text: string): Credential[] {
   const starts = Object.entries(patternsByKind).flatMap(([kind, patterns]) =>
     patterns.flatMap((pattern) => findStarts(text, pattern)).map((at) => ({ at, kind })),
   );
-  for (const at of findStarts(text, SECRET_COMMAND)) starts.push({ at, kind: 'a Secret' });
+  for (const at of findSecretCommands(text)) starts.push({ at, kind: 'a Secret' });
   let offset = 0;
   for (const document of text.split(/^(?=---)/m)) {
     if (isSecret(document)) {
@@ -91,6 +100,15 @@ export function locateCredentials(text: string): Credential[] {
     found.set(`${line} ${kind}`, { line, kind });
   }
   return [...found.values()];
+}
+
+/** Leaves out a command that takes each value from a variable or a placeholder. */
+function findSecretCommands(text: string): number[] {
+  return findStarts(text, SECRET_COMMAND).filter((at) => {
+    const [command = ''] = text.slice(at, at + COMMAND_LENGTH_MAX).split(/(?<!\\\r?)\n/);
+    const sources = command.split('--from-').slice(1);
+    return sources.length === 0 || !sources.every((source) => EMPTY_LITERAL.test(source));
+  });
 }
 
 function findStarts(text: string, pattern: RegExp): number[] {
