@@ -109,7 +109,9 @@ sampled(test)(
     const run = page.getByRole('button', { name: /^Run curl/ });
     await run.click();
     await expect(page.locator('q-run', { has: run })).toContainText('Sent to the lab');
-    await expect(page.locator('.q-input-note')).toContainText('will run when the lab is ready');
+    await expect(page.locator('.q-input-note')).toContainText(
+      'will be typed when the lab is ready',
+    );
     await page.locator('h1').evaluate((title) => getSelection()!.selectAllChildren(title));
     await page.keyboard.press('Control+c');
     await expect(run, 'copying a selection').toBeFocused();
@@ -158,14 +160,14 @@ test('Ctrl-C cancels a Run that was clicked before the page’s last script', as
   await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
   await expect(page.locator('.q-input-note')).toHaveCount(0);
   await run.click();
-  await expect(page.locator('.q-input-note')).toContainText('will run when the lab is ready');
+  await expect(page.locator('.q-input-note')).toContainText('will be typed when the lab is ready');
 });
 
 sampled(test)('Ctrl-C cancels Run all while the lab starts', async ({ page }) => {
   await page.route('**/kubernetes-worker-*.js', () => undefined);
   await page.goto('/rehearse/check-etcd-health/', { waitUntil: 'commit' });
   await page.getByRole('button', { name: 'Run all' }).first().click();
-  await expect(page.locator('.q-input-note')).toContainText('will run when the lab is ready');
+  await expect(page.locator('.q-input-note')).toContainText('will be typed when the lab is ready');
   await page.keyboard.press('Control+c');
   await expect(page.locator('.q-md-block').getByRole('alert')).toContainText('you pressed Ctrl-C');
 });

@@ -168,7 +168,7 @@ test('a terminal that didn’t load says so, and runs nothing unseen', async ({ 
   await booted;
   await lab.terminalPanel.click();
   await page.keyboard.type('x=6\n');
-  await expect(lab.lab).toContainText('Your input will run when the lab is ready');
+  await expect(lab.lab).toContainText('Your input will be typed when the lab is ready');
   blocked.resolve();
   const alert = lab.lab.locator('.q-workspace .q-failure');
   await expect(alert).toContainText(/The terminal couldn’t be loaded.*blocked/);

@@ -39,6 +39,7 @@ export default function CommandBlock({ block }: { block: CommandsNode }) {
     isRunning.value = false;
   };
   const headings = findHostHeadings(block);
+  const runAll = hosts.length > 1 ? 'Run all, on each host' : 'Run all';
   const resumeAt = stop.value?.resumeAt;
   return (
     <figure class="q-md-block not-content" ref={figure}>
@@ -53,7 +54,7 @@ export default function CommandBlock({ block }: { block: CommandsNode }) {
               aria-disabled={isRunning.value}
               onClick={() => void runFrom(resumeAt ?? 0)}
             >
-              {resumeAt === undefined ? 'Run all' : 'Run the rest'}
+              {resumeAt === undefined ? runAll : 'Run the rest'}
             </button>
           )}
         </p>

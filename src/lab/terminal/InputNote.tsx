@@ -24,5 +24,5 @@ function describeInput({ phase, queue }: LabSession): string | undefined {
   if (phase.value.name === 'rewinding') return undefined;
   // Ctrl-C has just cancelled the input, and isn't any itself.
   const hasInput = queue.early.value.some((one) => one.kind !== 'keys' || one.text !== '\x03');
-  return hasInput ? 'Your input will run when the lab is ready.' : undefined;
+  return hasInput ? 'Your input will be typed when the lab is ready.' : undefined;
 }
