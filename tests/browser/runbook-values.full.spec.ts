@@ -157,6 +157,7 @@ test('each node of an upgrade has its own name and ticks', async ({ page }) => {
   await expect(page.locator('.outline')).toContainText('worker-1: done worker-2: not started');
   await expect(tick).not.toBeChecked();
   expect(await copy(page, drain)).toMatch(/^NODE=worker-2\n/);
+  await field(page, 'VERSION').fill('1.36.3');
   await expect(
     page.getByRole('button', { name: /^Copy.*Upgrade kubeadm on the worker.*worker-2/ }),
   ).toBeVisible();

@@ -73,13 +73,17 @@ export function mayBeTypo(page: PageData, run: Run, repeat: Repeat, host: string
   const current = findCurrentHost(page, run, repeat);
   if (!current || listTicked(run, repeat).includes(current)) return false;
   if (host === UNNAMED) return true;
-  // Hosts are usually told apart by a number.
-  if (host.replace(/\D/g, '') !== current.replace(/\D/g, '')) return false;
+  if (serialOf(host) !== serialOf(current)) return false;
   const earlier = listCovered(page, repeat).flatMap((other) => listTicked(run, other));
   // A drain fails on a misspelled name, so one that worked shows that the node exists.
   const drain = findDrain(page, repeat);
   const drained = drain === undefined ? [] : listTicked(run, { steps: [drain] });
   return ![...listMembers(run), ...earlier, ...drained].includes(host);
+}
+
+/** What usually tells hosts apart: their digits, and any letter on its own, such as a zone's. */
+function serialOf(host: string): string {
+  return [...host.matchAll(/\d|(?<![a-z])[a-z](?![a-z])/g)].join('');
 }
 
 /** Whether every host that's known to need a step has had it. */
@@ -88,7 +92,7 @@ export function isDoneEverywhere(page: PageData, run: Run, repeat: Repeat, step:
   return ticked.length > 0 && listHosts(page, run, repeat).every((host) => ticked.includes(host));
 }
 
-/** Why a host may not be ready for these steps, judging by the parts that come before them. */
+/** Why it may be too early for these steps on a host, judging by the earlier parts. */
 export function findDoubt(
   page: PageData,
   run: Run,
@@ -97,10 +101,15 @@ export function findDoubt(
 ): string | undefined {
   const begun = listCovered(page, repeat).filter((other) => listTicked(run, other).length > 0);
   if (begun.length === 0) return undefined;
-  const own = begun.find((other) => countDone(run, other, host) > 0);
-  if (own === undefined) return `${host} has no checkmarks in the earlier parts. Check its name.`;
-  const isDone = countDone(run, own, host) === own.steps.length;
-  return isDone ? undefined : `${host} hasn’t finished “${own.heading}”.`;
+  if (begun.every((other) => countDone(run, other, host) === 0)) {
+    return `${host} has no checkmarks in the earlier parts. Check that it belongs in this one.`;
+  }
+  const [doubt] = begun.flatMap((other) =>
+    listTicked(run, other)
+      .filter((name) => name !== UNNAMED && countDone(run, other, name) < other.steps.length)
+      .map((name) => `${name} hasn’t finished “${other.heading}”.`),
+  );
+  return doubt;
 }
 
 function listCovered({ repeats }: PageData, { covers }: Repeat): Repeat[] {

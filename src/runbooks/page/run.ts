@@ -65,7 +65,7 @@ function checkHost(page: PageData, run: Run, repeat: Repeat, host: string): stri
     );
   return (
     owner &&
-    `${host} doesn’t need these steps, because it’s under “${owner.heading}”. If that’s a mistake, clear its checkmarks and name there.`
+    `${host} is already listed under “${owner.heading}”. If that’s a mistake, clear its checkmarks and name there.`
   );
 }
 

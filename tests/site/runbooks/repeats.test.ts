@@ -64,6 +64,7 @@ describe('an upgrade', () => {
   test.each([
     ['wroker-2', 'upgrade-kubeadm-on-the-worker', true],
     ['worker-1', 'upgrade-kubeadm-on-the-worker', false],
+    ['worker-2b', 'upgrade-kubeadm-on-the-worker', false],
     ['spare-2', 'drain-the-worker', false],
   ])('may take %s, after %s, for a typo of worker-2: %s', (host, step, isTypo) => {
     const begun = setTick(page, enter(EMPTY_RUN, workers.key, host), step, true)!;
@@ -85,9 +86,10 @@ describe('an upgrade', () => {
   test('doubts a kubelet whose control plane wasn’t upgraded', () => {
     const named = enter(finish(EMPTY_RUN, first, 'cp-1'), others.key, 'cp-2');
     const run = setTick(page, named, others.steps[0]!, true)!;
-    expect(findDoubt(page, run, kubelets, 'cp-1')).toBeUndefined();
+    expect(findDoubt(page, tickAll(page, run, others), kubelets, 'cp-1')).toBeUndefined();
+    expect(findDoubt(page, run, kubelets, 'cp-1')).toContain('cp-2 hasn’t finished');
     expect(findDoubt(page, run, kubelets, 'cp-2')).toContain('hasn’t finished “Upgrade the other');
-    expect(findDoubt(page, run, kubelets, 'worker-1')).toContain('Check its name');
+    expect(findDoubt(page, run, kubelets, 'worker-1')).toContain('Check that it belongs');
     expect(findDoubt(page, run, workers, 'worker-1')).toBeUndefined();
     expect(findDoubt(page, EMPTY_RUN, kubelets, 'cp-1')).toBeUndefined();
   });
@@ -143,7 +145,7 @@ describe('an upgrade', () => {
 
   test('refuses a control-plane node as a worker, and a worker as a control-plane node', () => {
     const typed = enter(enter(EMPTY_RUN, kubelets.key, 'cp-3'), workers.key, 'cp-3');
-    expect(errorOf(typed, workers)).toContain('it’s under “Upgrade the control-plane');
+    expect(errorOf(typed, workers)).toContain('listed under “Upgrade the control-plane');
     expect(errorOf(typed, kubelets)).toBeUndefined();
     expect(listNamed(page, typed, workers.steps)).toEqual([]);
 
