@@ -59,6 +59,8 @@ export class ServiceDouble {
       if (behavior === 'drops') request.socket.destroy();
       else void this.#serve(request, response);
     });
+    // A write that met an idle connection as it closed would be lost, with all that follow it.
+    this.#server.keepAliveTimeout = 0;
   }
 
   static async start(behavior: DoubleBehavior = 'serves'): Promise<ServiceDouble> {
