@@ -8,7 +8,11 @@ const NAME_END = String.raw`[\w-]{0,40}\\?["']?`;
 /** Stands for a value in instructions, as in `--token <your-token>`. */
 const PLACEHOLDER = String.raw`<[\w -]{1,40}>`;
 /** A value, and not a variable, a nested mapping or a switch. */
-const VALUE = String.raw` *\\?["']?(?!true\b|false\b|${PLACEHOLDER})[^\s$"'{\\]`;
+const VALUE = String.raw` *\\?["']?(?!true\b|false\b|${PLACEHOLDER})[^\s$"'{?\\]`;
+const LETTER = String.raw`[\w!#%+-]`;
+const MIXED = ['[0-9]', '[a-z]', '[A-Z]'].map((kind) => `(?=${LETTER}{0,40}${kind})`).join('');
+/** A word that mixes small letters, capitals and digits, as a generated password does. */
+const GENERATED = `[ |][\`"'“*]{0,2}${MIXED}${LETTER}{7}`;
 
 /** Matches `NAME=VALUE`, `NAME: VALUE`, `--NAME VALUE` and an entry of a container's `env`. */
 function assignmentsTo(name: string): RegExp[] {
@@ -31,9 +35,10 @@ const patternsByKind: Readonly<Record<string, readonly RegExp[]>> = {
   'a password': [
     ...assignmentsTo('password|passwd|passphrase'),
     /\bpassword is:? +[`"'“*]+[^\s$<`"'”*]{6}/i,
-    // The head of a Markdown table.
-    /\| *password *\|[^\n]{0,200}\n *\|? *:?-{3}/i,
-    /:\/\/[^\s/:@]{1,80}:[^\s/@]{1,200}@/,
+    // In a sentence or a table's row, and in a table's column.
+    new RegExp(String.raw`\b[Pp]assword\b[^\n.]{0,40}?${GENERATED}`),
+    new RegExp(String.raw`\| *[Pp]assword *\|[^\n]{0,200}\n *\|? *:?-{3}[^]{0,500}?${GENERATED}`),
+    /:\/\/[^\s/:@]{1,80}:[^\s/@$<][^\s/@]{0,200}@/,
     optionOf('curl|etcdctl', String.raw`(?:-u ?|--user[ =])["']?[^\s:]{1,80}:`),
     optionOf('etcdctl', String.raw`user add [^\s:]{1,80}:`),
     // With a space, MySQL's `-p` is followed by a database.
@@ -60,7 +65,7 @@ const SECRET_COMMAND =
   /\b(?:kubectl|k)\s.{0,200}?\b(?:create|patch|edit)\s+(?:-\S+\s+(?:[^\s-]\S*\s+)?){0,4}secrets?\b/;
 
 const EMPTY_LITERAL = new RegExp(
-  String.raw`^literal[= ]["']?[\w.-]+=["']?(?:\$[{A-Z]|${PLACEHOLDER})`,
+  String.raw`^literal[= ]["']?[\w.-]+=["']?(?:\$[{(A-Z]|${PLACEHOLDER})`,
 );
 const COMMAND_LENGTH_MAX = 2_000;
 
