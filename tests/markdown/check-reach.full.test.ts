@@ -91,15 +91,19 @@ test('a check for an absence passes while its clients get an answer', () => {
 });
 
 test('a mistyped or denied command is neither an absence nor an outage', () => {
+  const reasons = {
+    '! kubectl get pdos | grep web': 'unknown-type',
+    '! kubectl get pdo web': 'unknown-type',
+    'test -z "$(kubectl get pdos)"': 'unknown-type',
+    '! kubectl get pods -o wdie | grep web': 'unsent',
+    '! kubectl get pods --as=bob | grep web': 'denied',
+  };
+  const found = Object.keys(reasons).map((line) => runCheck(line).failure?.unanswered?.reason);
+  expect(found).toEqual(Object.values(reasons));
   expectVerdicts({
-    '! kubectl get pdos | grep web': 'exit 1',
-    'test -z "$(kubectl get pdos)"': 'exit 1',
-    '! kubectl get crontabs': 'passed',
+    '! kubectl get crd crontabs.example.com': 'passed',
     'kubectl get crontabs 2>&1 | grep "resource type"': 'passed',
   });
-  const lines = ['! kubectl get pods -o wdie | grep web', '! kubectl get pods --as=bob | grep web'];
-  const reasons = lines.map((line) => runCheck(line).failure?.unanswered?.reason);
-  expect(reasons).toEqual(['unsent', 'denied']);
 });
 
 test('it fails once they don’t', () => {

@@ -21,7 +21,7 @@ export type Asked = 'question' | 'attempt' | 'health';
 /** A client that has no answer to its question. `unsent` is usually a mistake in the command. */
 export interface Silence {
   readonly command: string;
-  readonly reason: 'unreachable' | 'denied' | 'unsent';
+  readonly reason: 'unreachable' | 'denied' | 'unsent' | 'unknown-type';
 }
 
 /** Source: curl(1), for errors in DNS, TCP and TLS, timeouts, and empty or cut-off replies */

@@ -11,16 +11,11 @@ export function findUnknownProgram(output: string): string | undefined {
   return /^-?bash: (?:line \d+: )?(\S+): command not found$/m.exec(output)?.[1];
 }
 
-/**
- * Whether a command took kubectl's empty output for an answer, after a mistyped resource type.
- * A bare `! kubectl get TYPE` doesn't, since it may show that a CRD is gone.
- */
-export function hidesUnknownType(commands: readonly Command[], output: string): boolean {
+/** The command that named an unknown resource type, unless it looks for that very error. */
+export function findUnknownType(commands: readonly Command[], output: string): string | undefined {
   const type = /^error: the server doesn't have a resource type "(.+)"$/m.exec(output)?.[1];
-  if (type === undefined) return false;
-  return commands
-    .filter(({ text }) => text.includes(type) && !text.includes('2>&1'))
-    .some(({ text }) => /(?<!\|)\|(?!\|)|\$\(/.test(text));
+  if (type === undefined) return undefined;
+  return commands.find(({ text }) => text.includes(type) && !text.includes('2>&1'))?.text;
 }
 
 /** Starts the complaint of `lab lookup`. */

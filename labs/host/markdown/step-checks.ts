@@ -5,7 +5,7 @@ import type { Cluster } from '../../topology/cluster.ts';
 import type { HiddenResult } from '../player/hidden.ts';
 import { CheckSchedule, runShellCheck, type Checking } from '../steps/shell-check.ts';
 import type { Silence } from './client-runs.ts';
-import { findFailedLookup, findUnknownProgram, hidesUnknownType, NOT_FOUND } from './failures.ts';
+import { findFailedLookup, findUnknownProgram, findUnknownType, NOT_FOUND } from './failures.ts';
 import { ReachLog } from './reach-log.ts';
 
 interface CheckResult extends HiddenResult {
@@ -106,10 +106,10 @@ export class StepChecks {
     network.taps.splice(network.taps.indexOf(log), 1);
     if (result.outcome === 'timeout') return { ...result, waiting: log.findWaiting() };
     if (result.outcome !== 0) return result;
-    if (hidesUnknownType(check.commands, result.output)) return { ...result, outcome: 1 };
-    if (check.allowsUnreachable) return result;
 
-    const unanswered = log.findUnanswered();
+    const command = findUnknownType(check.commands, result.output);
+    if (command) return { ...result, outcome: 1, unanswered: { command, reason: 'unknown-type' } };
+    const unanswered = check.allowsUnreachable ? undefined : log.findUnanswered();
     return unanswered === undefined ? result : { ...result, outcome: 1, unanswered };
   }
 }

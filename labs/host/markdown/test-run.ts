@@ -180,6 +180,8 @@ const SILENCES: Readonly<Record<Silence['reason'], string>> = {
     'got no answer. If it’s meant to show that something is down, make it a `sh check unreachable` block.',
   denied: 'was denied access. To show that, add `2>&1` and look for its error.',
   unsent: 'failed before it asked the API. Correct the command, or its kubeconfig.',
+  'unknown-type':
+    'names a resource type that the cluster doesn’t have. To show that a CRD is gone, use `! kubectl get crd NAME`.',
 };
 
 function explainCheck(
