@@ -1,22 +1,20 @@
 import type { ComponentChildren } from 'preact';
-import { seekByKey, seekByPointer } from './seek.ts';
-import type { TimeScale } from './time-scale.ts';
+import { seekByKey, seekByPointer, type Track } from './seek.ts';
 
 interface Props {
   atUs?: number | undefined;
   onSeek?: ((atUs: number | undefined) => void) | undefined;
-  momentsUs: readonly number[];
-  scale: TimeScale;
+  track: Track;
   /** The value, for a screen reader. */
   said: string;
   children: ComponentChildren;
 }
 
 /** Makes the strips a slider. A native one can't have uneven steps for keys and none for a drag. */
-export default function Handle({ atUs, children, momentsUs, onSeek, said, scale }: Props) {
+export default function Handle({ atUs, children, onSeek, said, track }: Props) {
   const drawing = <div aria-hidden="true">{children}</div>;
   if (!onSeek) return drawing;
-  const percent = 100 * scale.shareOf(atUs ?? Infinity);
+  const percent = 100 * track.scale.shareOf(atUs ?? Infinity);
   const follow = (event: PointerEvent): void => {
     const { button, clientX, currentTarget, pointerId, target, type } = event;
     const isPress = type === 'pointerdown' && button === 0;
@@ -26,10 +24,10 @@ export default function Handle({ atUs, children, momentsUs, onSeek, said, scale 
     if (isPress) slider.setPointerCapture(pointerId);
     if (!slider.hasPointerCapture(pointerId)) return;
     const { left, width } = slider.getBoundingClientRect();
-    onSeek(seekByPointer(scale, momentsUs, clientX - left, width));
+    onSeek(seekByPointer(track, clientX - left, width));
   };
   const handleKey = (event: KeyboardEvent): void => {
-    const next = seekByKey(event.key, momentsUs, atUs);
+    const next = seekByKey(event.key, track.momentsUs, atUs);
     if (next === null || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     event.stopPropagation();

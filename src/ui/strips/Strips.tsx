@@ -41,6 +41,9 @@ export default function Strips(props: Props) {
   const moments = listMoments(strips, marks, period);
   const momentsUs = moments.map((one) => one.atUs);
   const scale = scaleTime(period, momentsUs);
+  const failures = strips
+    .flatMap((strip) => spansOf(strip, period))
+    .filter(({ level }) => !['up', 'running', 'unknown'].includes(level));
   const labels = placeLabels(marks, (us) => scale.shareOf(us) * width, width + OVERHANG_PX);
   const percent = (us: number): number => Math.round(scale.shareOf(us) * 1_000) / 10;
   const levels = strips.map((strip) => levelAt(strip, atUs ?? Infinity));
@@ -65,7 +68,7 @@ export default function Strips(props: Props) {
         ))}
       </div>
       <div class="q-strip-track" ref={track}>
-        <Handle {...props} momentsUs={momentsUs} scale={scale} said={said}>
+        <Handle {...props} track={{ scale, momentsUs, failures }} said={said}>
           {strips.map((strip, row) => (
             <Row
               key={row}

@@ -66,8 +66,24 @@ test('a span doesn’t repeat the label of the handle that’s in it', () => {
 
 test('a pointer snaps to a near mark, and the right end is the present', () => {
   const scale = scaleTime({ fromUs: 0, untilUs: 100 }, [50]);
-  const times = [-9, 30, 47, 98].map((x) => seekByPointer(scale, [50], x, 100));
+  const track = { scale, momentsUs: [50], failures: [] };
+  const times = [-9, 30, 47, 98].map((x) => seekByPointer(track, x, 100));
   expect(times).toEqual([0, 30, 50, undefined]);
+});
+
+test.each([S / 100, S, 30 * S])('a pointer on a failure of %i µs lands inside it', (lengthUs) => {
+  const failure = { fromUs: 200 * S, untilUs: 200 * S + lengthUs };
+  const momentsUs = [0, failure.fromUs - 1, failure.fromUs, failure.untilUs];
+  const scale = scaleTime({ fromUs: 0, untilUs: 500 * S }, momentsUs);
+  // The other strip fails throughout.
+  const track = { scale, momentsUs, failures: [{ fromUs: 0, untilUs: 500 * S }, failure] };
+  const left = scale.shareOf(failure.fromUs) * 240;
+  const right = Math.max(left + 3, scale.shareOf(failure.untilUs) * 240);
+  for (const x of [left, (left + right) / 2, right]) {
+    expect(seekByPointer(track, x, 240)).toBeGreaterThanOrEqual(failure.fromUs);
+    expect(seekByPointer(track, x, 240)).toBeLessThan(failure.untilUs);
+  }
+  expect(seekByPointer(track, right + 2, 240)).toBeGreaterThanOrEqual(failure.untilUs);
 });
 
 const FACTS: Readonly<Record<string, EventFact>> = {
