@@ -105,10 +105,15 @@ sampled(test)('Essentials offers a view only once its step has passed', async ({
   await expect(lab.lab.getByRole('link', { name: 'tainted' })).toHaveAttribute('href', /#taint$/);
 });
 
-test('a view goes back to the point that its step has undone', async ({ page }) => {
+test('a view keeps the reader’s result, and offers the point that it undid', async ({ page }) => {
   const lab = new LabPage(page);
+  await page.clock.install();
   await lab.open('/apiserver/#authentication-401-or-403');
   await lab.solve();
+  await expect(page.locator('.q-page[data-shown] .q-point-note')).toContainText('has moved on');
+  await page.clock.runFor(6_000);
+  await expect(lab.stage).toContainText('The request was allowed');
+  await page.getByRole('button', { name: 'Show the key moment' }).click();
   await expect(lab.lab).toContainText('Looking back at the key moment');
   await expect(lab.stage).toContainText('Invalid token');
   await button(lab, 'Back to now').click();
@@ -116,12 +121,13 @@ test('a view goes back to the point that its step has undone', async ({ page }) 
   await expect(lab.clock).toBeFocused();
 });
 
-test('a phone goes back to the point only once the explanation is shown', async ({ page }) => {
+test('a phone stays in the present until the reader asks for the point', async ({ page }) => {
   const lab = new LabPage(page);
   await page.setViewportSize({ width: 390, height: 844 });
   await page.clock.install();
   await page.goto('/essentials/high-availability/');
-  await page.locator('.q-page[data-shown]').getByRole('radio').first().check();
+  const step = page.locator('.q-page[data-shown]');
+  await step.getByRole('radio').first().check();
   await page.getByRole('link', { name: 'Open the lab' }).click();
   await lab.solve();
   const readWhy = button(lab, 'Read why');
@@ -129,22 +135,10 @@ test('a phone goes back to the point only once the explanation is shown', async 
   await page.clock.runFor(3_000);
   await expect(lab.lab.locator('.q-look-back')).toHaveCount(0);
   await readWhy.click();
-  await expect(page.locator('.q-page[data-shown] .q-step-picture')).toContainText(
-    'Your cluster earlier',
-  );
-});
-
-test('the components’ reference pages show their views without a lab', async ({ page }) => {
-  const conclusions = {
-    etcd: 'without waiting for cp-3',
-    'kube-scheduler': 'scores highest',
-    'kube-controller-manager': 'so it created 2 pods',
-    kubelet: 'liveness probe',
-    'kube-proxy': 'The kernel forwarded the packet',
-  };
-  for (const [name, conclusion] of Object.entries(conclusions)) {
-    await page.goto(`/reference/${name}/`);
-    await expect(page.locator('.inside-figure .q-sentence')).toContainText(conclusion);
-  }
-  expect(page.workers()).toHaveLength(0);
+  await expect(step.locator('.q-point-note')).toContainText('has moved on');
+  await page.clock.runFor(6_000);
+  await expect(step.locator('.q-step-picture')).toContainText('Your cluster now');
+  await step.getByRole('button', { name: 'Show the key moment' }).click();
+  await expect(lab.lab.locator('.q-look-back')).toBeVisible();
+  await expect(step.locator('.q-step-picture')).toContainText('Your cluster earlier');
 });

@@ -31,7 +31,7 @@ sampled(test)('every control of a chapter’s stepper works', async ({ page }) =
       'quiz option': 'q-quiz input',
       'prediction option': '.predict input',
       command: '.q-command',
-      'key moment': '.q-key-moment button',
+      'key moment': ':is(.q-key-moment, .q-point-note) button',
       'look inside': '.q-task-inside button',
     },
   });

@@ -126,10 +126,12 @@ test('an outage can be dragged through, and its key moment survives a reload', a
   await expect(server).toContainText('stopped');
 
   await lab.perform(server, 'Start kube-apiserver');
+  await expect(step.locator('.q-point-note')).toHaveText(/^Your lab has moved on.*\d:\d\d/);
+  await expect(keyMoment).toBeInViewport({ ratio: 1 });
+  await keyMoment.click();
   await expect(keyMoment).toHaveAttribute('aria-pressed', 'true');
   await expect(lab.lab).toContainText('Looking back at the key moment');
   await expect(lab.lab).toContainText('Nothing was undone.');
-  await expect(step.locator('.q-point-note')).toHaveText(/^Your lab showed this at \d+:\d\d, and/);
   await expect(lab.stage).toHaveAttribute('data-earlier', /^Earlier, before “Start API server/);
   const labelsUnderTag = await lab.stage.evaluate((stage) => {
     const { top, height } = getComputedStyle(stage, '::before');
@@ -179,6 +181,7 @@ test('the look-back badge leaves the Inside tabs uncovered', async ({ page }) =>
   await page.getByRole('button', { name: /^Next/ }).first().click();
   await expect(step).toHaveAttribute('data-page-step', 'mutate');
   await solve();
+  await step.getByRole('button', { name: 'Show the key moment' }).click();
   await expect(lab.stage).toHaveAttribute('data-earlier');
   const badgeTop = await lab.stage.evaluate(
     (stage) =>

@@ -1,30 +1,25 @@
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
-import { keyMomentOf, showKeyMoment } from '../../lab/session/key-view.ts';
+import { isPointOver, keyMomentOf } from '../../lab/session/key-view.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
-import { formatSeconds } from '../../ui/format-clock.ts';
-import { openSheet } from '../../ui/sheet.ts';
 import InsideButton from './InsideButton.tsx';
+import KeyMomentButton from './KeyMomentButton.tsx';
 import { progressOf } from './step-progress.ts';
 
+interface Props {
+  session: LabSession;
+  step: StepText;
+  /** Whether the page has a PointNote, which offers the moment once it's over. */
+  hasNote: boolean;
+}
+
 /** Offers to look back at the moment that an explanation is about, and to look inside. */
-export default function KeyMoment({ session, step }: { session: LabSession; step: StepText }) {
-  const { history, shownStep } = session;
-  if (shownStep.value !== step.id) return null;
+export default function KeyMoment({ hasNote, session, step }: Props) {
+  if (session.shownStep.value !== step.id) return null;
   const moment = keyMomentOf(session, step);
-  const isShown = history.lookBackUs.value === moment?.atUs;
-  const toggle = (): void => {
-    openSheet();
-    session.shownPart.value = 'picture';
-    if (isShown) session.lookBack(undefined);
-    else showKeyMoment(session, step, moment!);
-  };
+  const isInNote = hasNote && isPointOver(session, step);
   return (
     <>
-      {moment && (
-        <button type="button" aria-pressed={isShown} onClick={toggle}>
-          Show the key moment ({formatSeconds(moment.atUs)})
-        </button>
-      )}
+      {moment && !isInNote && <KeyMomentButton session={session} step={step} moment={moment} />}
       {progressOf(session, step).isPassed && (
         <InsideButton session={session} step={step} except={moment?.kept?.view} />
       )}

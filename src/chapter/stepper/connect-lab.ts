@@ -32,11 +32,6 @@ import { fillInCommand } from './task-subjects.ts';
 import TaskCard from './TaskCard.tsx';
 import { PutInTerminal } from './TaskText.tsx';
 
-const EXPLANATION_PARTS = [
-  ['.q-point-note', PointNote],
-  ['.q-key-moment', KeyMoment],
-] as const;
-
 export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
   const { session } = props;
   const pageOf = (step: string | undefined): HTMLElement | undefined =>
@@ -57,12 +52,15 @@ export function createStepperWorkspace(props: WorkspaceProps): ComponentChild {
     staticLists.set(place, [...place.children]);
     place.replaceChildren();
     render(withTerminal(h(Checklist, { session, step, fold, outputs })), place);
-    for (const [selector, Part] of EXPLANATION_PARTS) {
+    const fill = (selector: string, part: ComponentChild): boolean => {
       const slot = pageOf(step.id)!.querySelector(selector);
-      if (!slot) continue;
+      if (!slot) return false;
       staticLists.set(slot, []);
-      render(h(Part, { session, step }), slot);
-    }
+      render(part, slot);
+      return true;
+    };
+    const hasNote = fill('.q-point-note', h(PointNote, { session, step }));
+    fill('.q-key-moment', h(KeyMoment, { session, step, hasNote }));
   }
   page.subscribe((shown) => labOf(shown) === session.words.id && showStep(session, stepOf(shown)));
   // Starting over goes back to the lab's first step, and the text follows.

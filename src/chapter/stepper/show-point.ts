@@ -1,10 +1,9 @@
 /* Shows a step's point in the lab, as its tasks tick. It loads with the first tick. */
 import type { StepText } from '../../../labs/lessons/kit/definition/steps.ts';
-import { followPoint, showKeyView } from '../../lab/session/key-view.ts';
+import { showKeyView } from '../../lab/session/key-view.ts';
 import type { LabSession } from '../../lab/session/lab-session.ts';
 import { StepMarks } from '../../lab/terminal/mark-output.ts';
 import { revealMarks } from '../../lab/terminal/reveal-marks.ts';
-import { isSheetOpen, onSheetClose } from '../../ui/sheet.ts';
 import type { Chapter } from '../model/chapter.ts';
 
 interface Ticks {
@@ -25,19 +24,6 @@ export function showPoint(session: LabSession, chapter: Chapter, ticks: Ticks): 
   if (to < step.tasks!.length) return;
   showKeyView(session, step);
   revealMarks(session, step, allowed);
-  void allowed.then(whenTextIsShown).then(() => followPoint(session, step));
-}
-
-/** In a phone's lab, the reader is watching their own action, and hasn't seen the point yet. */
-function whenTextIsShown(): Promise<void> {
-  return new Promise((resolve) => {
-    const done = (): void => {
-      onSheetClose.delete(done);
-      resolve();
-    };
-    if (isSheetOpen()) onSheetClose.add(done);
-    else resolve();
-  });
 }
 
 /** A highlight would give the answer to the page's prediction away. */

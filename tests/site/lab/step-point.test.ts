@@ -6,7 +6,7 @@ import type { LessonText, StepText } from '../../../labs/lessons/kit/definition/
 import { readHtmlSections } from '../../../scripts/build/search/sections.ts';
 import { withoutCourseFocus } from '../../../src/lab/essentials/chapter-limits.ts';
 import { hasTab } from '../../../src/lab/essentials/held-back.ts';
-import { followPoint, showKeyView, showPastPoint } from '../../../src/lab/session/key-view.ts';
+import { keyMomentOf, showKeyMoment, showKeyView } from '../../../src/lab/session/key-view.ts';
 import { LabSession } from '../../../src/lab/session/lab-session.ts';
 import {
   dateCommands,
@@ -30,7 +30,7 @@ const words: LessonText = {
   tabs: ['requests'],
 };
 
-afterEach(() => void vi.unstubAllGlobals().useRealTimers());
+afterEach(() => void vi.unstubAllGlobals());
 
 function open(): LabSession {
   const connection = { send: () => undefined, close: () => undefined };
@@ -79,42 +79,16 @@ test('a key view opens unless the reader chose a tab, and ends with its step', (
 });
 
 test.each([
-  ['goes back to a point that’s over', { atUs: 5, isShownNow: false }, 5],
-  ['stays in a present that shows the point', { atUs: 5, isShownNow: true }, undefined],
-  ['stays if the point was never true', { isShownNow: false }, undefined],
-])('the diagram %s', (_, keyMoment, atUs) => {
+  ['a point that’s over', { atUs: 5, isShownNow: false }, 5],
+  ['a point that still shows', { atUs: 5, isShownNow: true }, 5],
+  ['nothing if the point was never true', { isShownNow: false }, undefined],
+])('a step offers %s', (_, keyMoment, atUs) => {
   const session = open();
   session.steps.value = [{ id: plain.id, state: 'passed', keyMoment }];
-  session.showStep(plain.id);
-  showPastPoint(session, plain);
-  expect(session.history.lookBackUs.value).toBe(atUs);
+  expect(keyMomentOf(session, plain)?.atUs).toBe(atUs);
 });
 
-test.each([
-  ['goes back if the point ends during the glance', 500, false, 5],
-  ['goes back if it ends just after that', 3_000, false, 5],
-  ['stays if the reader has typed since', 3_000, true, undefined],
-  ['stays if it ends much later', 20_000, false, undefined],
-])('after a step passes, the diagram %s', (_, endMs, hasTyped, atUs) => {
-  vi.useFakeTimers();
-  const session = open();
-  const report = (isShownNow: boolean): void => {
-    session.steps.value = [{ id: plain.id, state: 'passed', keyMoment: { atUs: 5, isShownNow } }];
-  };
-  report(true);
-  session.showStep(plain.id);
-  followPoint(session, plain);
-  vi.advanceTimersByTime(endMs);
-  if (hasTyped) session.onType.forEach((listener) => listener('workstation', 'k'));
-  report(false);
-  vi.advanceTimersByTime(1_500);
-  expect(session.history.lookBackUs.value).toBe(atUs);
-});
-
-test.each([
-  ['goes back to a point that’s over', false, ['inside', 5]],
-  ['stays if the reader chose it', true, ['inside', undefined]],
-])('an Inside view %s', (_, isTabChosen, expected) => {
+test('an Inside view goes back to its point only when asked', () => {
   const session = open();
   const { diagram, history } = session;
   const keyMoment = { atUs: 3, isShownNow: false };
@@ -123,9 +97,9 @@ test.each([
   history.handleReply({ type: 'kept-inside', step: step.id, view: 'etcd', doneUs: 4, scene });
   session.showStep(step.id);
   showKeyView(session, step);
-  diagram.isTabChosen = isTabChosen;
-  showPastPoint(session, step);
-  expect([diagram.tab.value, history.pastInside.value?.scene.atUs]).toEqual(expected);
+  expect([diagram.tab.value, history.pastInside.value]).toEqual(['inside', undefined]);
+  showKeyMoment(session, step, keyMomentOf(session, step)!);
+  expect([diagram.tab.value, history.pastInside.value?.scene.atUs]).toEqual(['inside', 5]);
 });
 
 test('an Inside view is kept as it was at the key moment', () => {
