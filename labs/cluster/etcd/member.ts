@@ -90,6 +90,8 @@ export interface EtcdView {
   readonly hasNoSpace: boolean;
   /** See `KeyIndex.recentKeys`. */
   readonly recentKeys: readonly string[];
+  /** For a leader, the last index that a peer has acknowledged. */
+  readonly matchOf: (id: string) => number;
   /** Whether a peer has answered this member within the election timeout. */
   readonly hears: (id: string) => boolean;
   /** The connection on which this member sends to a peer, if one is open. */
@@ -290,6 +292,7 @@ function viewOf(server: EtcdServer): EtcdView {
     history: (key) => store.index.versions(key).flatMap(({ kv }) => kv?.value ?? []),
     hasNoSpace: alarms.has('NOSPACE'),
     recentKeys: store.index.recentKeys,
+    matchOf: (id) => node.raft.state.progress.get(id)?.match ?? 0,
     hears: (id) => server.hears(id),
     streamTo: (id) => server.transport.streamTo(id),
   };

@@ -40,7 +40,12 @@ export function checkLogs(
   // their own commit index, which stalls the leader's commits if that's past the end of its log.
   const isShort = followers.length - diverged.length < leader.view.needed();
   const culprit = diverged.find(({ view }) => isShort || view.commitIndex > leader.view.lastIndex);
-  return culprit && unsettled(obstacleOf(culprit), culprit);
+  if (culprit) return unsettled(obstacleOf(culprit), culprit);
+
+  // The leader remembers such an acknowledgement after that member is cut off or stopped.
+  const { lastIndex, matchOf, members } = leader.view;
+  const absent = members().find(({ ID }) => matchOf(ID) > lastIndex);
+  return absent && unsettled({ kind: 'diverged', host: absent.name }, leader);
 }
 
 export function hasDiverged({ commitIndex, termAt }: EtcdView, leader: EtcdView): boolean {

@@ -51,6 +51,16 @@ test.each(sampled(demoRuns, { ci: ({ at, name }) => at < (CI_SEEDS[name] ?? 0), 
   },
 );
 
+test('the account agrees with real requests when a diverged member is cut off again', async () => {
+  const tally = new Tally();
+  await playDemo(
+    demos.find(({ id }) => id === 'rule-quorum')!,
+    51_397,
+    tally,
+  );
+  expectAgreement(tally);
+});
+
 const labRuns = withSeeds(['stacked-3-2', 'external-3-3-2'], 100);
 
 test.each(sampled(labRuns, { ci: ({ at }) => at < 2, deep: 24 }))(
