@@ -86,7 +86,7 @@ test('a new file can be linked to and exported', () => {
   fs.writeFileSync(join(folder, 'strict/path.md'), '- [a](lab.md)\n- [b](/strat/)');
   expect(quorate('test', 'strict')).toMatchObject({
     status: 1,
-    stderr: expect.stringMatching(/path\.md:2: .*mean `\/start\/`/),
+    stdout: expect.stringMatching(/path\.md:2: .*mean `\/start\/`[^]*1 passed, 1 failed/),
   });
 
   fs.writeFileSync(join(folder, 'ours.json'), '{ "chapters": "Runbooks" }');
