@@ -6,6 +6,7 @@ import {
   countDone,
   enter,
   findCurrentHost,
+  listCovered,
   listHosts,
   listMembers,
   listTicked,
@@ -110,10 +111,6 @@ export function findDoubt(
       .map((name) => `${name} hasn’t finished “${other.heading}”.`),
   );
   return doubt;
-}
-
-function listCovered({ repeats }: PageData, { covers }: Repeat): Repeat[] {
-  return repeats.filter(({ key }) => covers.includes(key));
 }
 
 export function clearTicks(run: Run, { steps }: Repeat, host: string): Run {

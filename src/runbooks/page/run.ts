@@ -96,16 +96,22 @@ export function countDone({ doneOn }: Run, { steps }: Repeat, host: string): num
   return doneOn.filter((tick) => tick.host === host && steps.includes(tick.step)).length;
 }
 
+/** The earlier parts whose hosts need a repeat's steps too. */
+export function listCovered({ repeats }: PageData, { covers }: Repeat): Repeat[] {
+  return repeats.filter(({ key }) => covers.includes(key));
+}
+
 /** Every host that's known to need a repeat's steps. */
 export function listHosts(page: PageData, run: Run, repeat: Repeat): string[] {
   const listNamed = (one: Repeat): (string | undefined)[] => [
     ...listTicked(run, one),
     findCurrentHost(page, run, one),
   ];
-  const covered = page.repeats.filter(({ key }) => repeat.covers.includes(key));
   const hosts = [
     ...(repeat.covers.includes('PEERS') ? listMembers(run) : []),
-    ...covered.flatMap(listNamed).filter((host) => host !== UNNAMED),
+    ...listCovered(page, repeat)
+      .flatMap(listNamed)
+      .filter((host) => host !== UNNAMED),
     ...listNamed(repeat),
   ];
   return [...new Set(hosts)].filter((host) => host !== undefined);
