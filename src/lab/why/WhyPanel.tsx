@@ -10,7 +10,7 @@ import { isTextBeside } from '../session/page/text-beside.ts';
 import type { Relay } from '../session/relay.ts';
 import { WHOLE_CLUSTER } from '../session/why-state.ts';
 import { rewinderOf } from '../timeline/rewinder.ts';
-import { canRewindTo, listEnds } from './branches.ts';
+import { listEnds } from './branches.ts';
 import Chain from './Chain.tsx';
 import OutdatedNotice from './OutdatedNotice.tsx';
 import PathText from './PathText.tsx';
@@ -125,7 +125,7 @@ function Answer({ session, relay, query, answer }: Props & { answer: WhyAnswer }
   const rewindOf = (cause: WhyCause): (() => void) | undefined => {
     const inputs = session.recordStore?.inputs.peek() ?? [];
     const action = findRewindPoint(inputs, cause);
-    if (!action || !canRewindTo(cause, links)) return undefined;
+    if (!action) return undefined;
     return () => {
       session.why.close();
       void rewinderOf(session, relay).goBefore(action).then(keepFocusInLab);

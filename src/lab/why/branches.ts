@@ -28,11 +28,6 @@ export function listCauses(links: readonly WhyLink[]): WhyCause[] {
   return [...causesOf(false), ...causesOf(true)];
 }
 
-/** Rewinding to an older, separate problem would go back further than the reader asked about. */
-export function canRewindTo(cause: WhyCause, links: readonly WhyLink[]): boolean {
-  return cause.atUs >= listCauses(links)[0]!.atUs;
-}
-
 /** The end of a branch names the fault, and the lesson before it the mechanism, such as quorum. */
 export function listLessons(links: readonly WhyLink[]): Lesson[] {
   const lessonsTo = (link: WhyLink | undefined): Lesson[] =>

@@ -1,3 +1,5 @@
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import type { RecordedInput, WhyAnswer, WhyLink } from '../../../../labs/host/protocol/protocol.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
@@ -5,12 +7,12 @@ import { drawView } from '../../../../src/diagram/index.ts';
 import { findLit, placeMarks } from '../../../../src/diagram/why/marks.ts';
 import { outlinedSubjects } from '../../../../src/incidents/page/outage-figure.ts';
 import {
-  canRewindTo,
   describeFork,
   listCauses,
   listEnds,
   listLessons,
 } from '../../../../src/lab/why/branches.ts';
+import Chain from '../../../../src/lab/why/Chain.tsx';
 import { findRewindPoint } from '../../../../src/lab/why/rewind-point.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 
@@ -72,7 +74,7 @@ test('a rewind goes to before the whole line, even if a fault came between its k
   expect(findRewindPoint(inputs, {})).toBeUndefined();
 });
 
-test('an older, separate problem is listed last, and has no rewind', () => {
+test('an older, separate problem is listed last, and can be rewound to as well', () => {
   const power = { text: 'At 01:00, you powered off worker-1.', atUs: 60, input: 1 };
   const image = { text: 'At 00:10, you created the pod typo.', atUs: 10, input: 0 };
   const both = [
@@ -80,7 +82,9 @@ test('an older, separate problem is listed last, and has no rewind', () => {
     { text: 'The kubelet can’t pull the image.', causes: [image], isSeparate: true },
   ];
   expect(listCauses(both)).toEqual([power, image]);
-  expect([power, image].map((cause) => canRewindTo(cause, both))).toEqual([true, false]);
+  const answer = { outcome: 'explained', links: both } as unknown as WhyAnswer;
+  const html = render(h(Chain, { answer, rewindOf: () => () => undefined }));
+  expect(html.match(/>Rewind</g)).toHaveLength(2);
 });
 
 test('a debrief doesn’t outline the controllers when its chain ends at a Secret', () => {
