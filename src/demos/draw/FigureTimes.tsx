@@ -7,6 +7,8 @@ import Strips from '../../ui/strips/Strips.tsx';
 const NAMES = { api: 'kubectl', app: 'The shop' };
 /** How much a comparison shows of the time before the latest move. */
 const LEAD_US = 2_000_000;
+/** A clip's clock stops as soon as requests work again, which would leave that span no width. */
+const LAST_SPAN_MIN_US = 1_000_000;
 
 interface Props {
   figure: FigureRecording;
@@ -27,11 +29,13 @@ export default function FigureTimes(props: Props) {
       {strip && (
         <div class="q-demo-strips">
           <Strips
-            strips={[{ name: NAMES[strip.monitor], changes: strip.changes }]}
+            {...withLastSpan(
+              [{ name: NAMES[strip.monitor], changes: strip.changes }],
+              { fromUs: strip.fromUs, untilUs },
+              onSeek,
+            )}
             marks={strip.marks}
-            period={{ fromUs: strip.fromUs, untilUs }}
             atUs={atUs}
-            onSeek={onSeek}
             formatTime={(us) => formatSeconds(us - strip.fromUs)}
           />
         </div>
@@ -67,11 +71,9 @@ function Comparison({ atUs, figure: { clips, experiment, panels }, frame, onSeek
   return (
     <div class="q-demo-strips is-compared">
       <Strips
-        strips={strips}
+        {...withLastSpan(strips, { fromUs, untilUs }, onSeek)}
         marks={move ? [{ atUs: movedUs, kind: 'fault', label: '', text: move.label }] : []}
-        period={{ fromUs, untilUs }}
         atUs={atUs}
-        onSeek={onSeek}
         formatTime={(us) => formatSeconds(us - fromUs)}
       />
       {move && <p aria-hidden="true">{move.label}</p>}
@@ -82,6 +84,19 @@ function Comparison({ atUs, figure: { clips, experiment, panels }, frame, onSeek
       </dl>
     </div>
   );
+}
+
+/** Draws a little past the present, if the latest level has only just begun. */
+function withLastSpan(
+  strips: readonly Strip[],
+  { fromUs, untilUs }: Period,
+  seek: Props['onSeek'],
+) {
+  const changedUs = Math.max(...strips.map(({ changes }) => changes.at(-1)!.atUs));
+  const period = { fromUs, untilUs: Math.max(untilUs, changedUs + LAST_SPAN_MIN_US) };
+  const onSeek: Props['onSeek'] =
+    seek && ((atUs) => seek(atUs !== undefined && atUs <= untilUs ? atUs : undefined));
+  return { strips, period, onSeek };
 }
 
 /** Each cluster has its own clock, and took its own time to boot. */
