@@ -110,6 +110,10 @@ const withoutControlPlane: Phase[] = [
     speed: 3,
   },
   {
+    asserts: [none('component', { name: 'kube-apiserver', isWorking: true })],
+    text: '**The control plane is almost back.** It already answers `kubectl`, but none of its nodes is ready yet.',
+  },
+  {
     asserts: [anyOf(omitsLiveServer, serverIsUnready), bothPodsServe],
     text: '**Everything works.** The rest of the control plane is still starting.',
     speed: 5,

@@ -58,6 +58,7 @@ function findDisagreements({
     ),
     'a pod’s spoken label': pods.every(({ label, state }) => label.endsWith(`: ${state}`)),
     'a node': !isAllWell || nodes.every((state) => /working|powered off/.test(state)),
+    'a working node': !/Everything/.test(text) || nodes.includes('working'),
     'the quorum': !/`kubectl` works|Everything/.test(text) || voters >= 2,
     'a recovery':
       !/starting again/.test(text) || nodes.filter((state) => state === 'powered off').length < 2,
@@ -122,6 +123,21 @@ test('a shop whose replacement pod went to the dead worker didn’t only run the
 
 test('one node alone doesn’t start the control plane', async () => {
   await play(['cp-1', 'cp-2', 'cp-3', 2, 'cp-1', 1, /can’t change anything/, 8]);
+});
+
+test('not everything works while no node is ready', async () => {
+  await play([
+    'cp-1',
+    'cp-2',
+    'cp-3',
+    'cp-1',
+    'cp-2',
+    'cp-3',
+    2.5,
+    /almost back/,
+    2,
+    /works again/,
+  ]);
 });
 
 const WAITS_S = [0, 0, 1, 3, 6, 9, 15, 60];

@@ -30,6 +30,7 @@ const DETOURS: Readonly<Record<string, readonly (number | string)[]>> = {
     ['worker-1', 4, 'worker-1/pod-1', 400, 'cp-3', 15, 'cp-3', 20],
     ['worker-1', 40, 'worker-2', 5, 'worker-1', 1],
     ['worker-2/pod-1', 60, 'worker-1', 20, 'worker-1/pod-1', 1],
+    ['worker-1', 'worker-2', 90, 'cp-1', 'cp-2', 'cp-3', 'cp-1', 'cp-2', 'cp-3', 5],
   ].flat(),
 };
 

@@ -224,9 +224,13 @@ describe('a reader who loses etcd straight after two control-plane nodes', () =>
     expect(select(log.latest, 'pod', { app: 'shop' })).toHaveLength(2);
   });
 
-  test('is told that the point never held, if the failover never ended', async () => {
-    const { readPoint } = await rush([]);
-    expect(readPoint()).toEqual({ isShownNow: false });
+  test('gets the moment of their own write, if the failover never ended', async () => {
+    const { log, readPoint } = await rush([]);
+    expect(readPoint()).toEqual({ atUs: expect.any(Number), isShownNow: false });
+    const scene = log.sceneAt(readPoint()!.atUs!);
+    expect(scene.health!.api!.level).toBe('partial');
+    expect(scene.cluster!.apiRequest).toMatchObject({ status: 200 });
+    expect(select(scene, 'host', { role: 'etcd', isOn: false })).toEqual([]);
   });
 });
 
@@ -238,7 +242,10 @@ test.each([
   perform(session, ['sleep 90', ...switchHosts('power-on', host)]);
   // The cluster was healthy before the step's outage too.
   expect(readPoint()).toEqual({ isShownNow: false });
-  perform(session, ['until kubectl get nodes; do sleep 5; done', 'sleep 200']);
+  perform(session, ['until kubectl get nodes; do sleep 1; done']);
+  // One API server is enough for the point, and the others come later.
+  expect(readPoint()).toEqual({ atUs: expect.any(Number), isShownNow: true });
+  perform(session, ['sleep 200']);
   const scene = log.sceneAt(readPoint()!.atUs!);
   const servers = select(scene, 'component', { name: 'kube-apiserver', isOn: true });
   expect(servers.length).toBeGreaterThan(1);

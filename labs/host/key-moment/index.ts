@@ -9,7 +9,7 @@
  */
 import type { Lesson } from '../../lessons/kit/definition/lesson.ts';
 import type { ChecklistTask } from '../../lessons/kit/definition/steps.ts';
-import { holdAll, type Fact } from '../../observers/account/facts.ts';
+import { holdAll, requests, type Fact } from '../../observers/account/facts.ts';
 import type { HistoryLog } from '../../observers/history/index.ts';
 import type { Scene } from '../../observers/scene-shape.ts';
 import { findKeyTask } from '../protocol/key-task.ts';
@@ -53,6 +53,13 @@ export function addKeyMoments(
     // The history has dropped the scenes that would tell.
     if (atUs === undefined && doneUs < history.startUs) return result;
 
+    const keyUs = ticksUs[findKeyTask(tasks)];
+    const triedUs = atUs === undefined && keyUs !== undefined && findTrial(scenes, asserts, keyUs);
+    if (triedUs) {
+      const isShownNow = holdAll(history.latest, allowUnsettled(asserts));
+      return { ...result, keyMoment: { isShownNow, atUs: triedUs } };
+    }
+
     const isShownNow = holdIn(history.latest, asserts);
     return { ...result, keyMoment: { isShownNow, ...(atUs !== undefined && { atUs }) } };
   });
@@ -89,6 +96,27 @@ function holdIn(scene: Scene, facts: readonly Fact[] | undefined): boolean {
   judged.set(facts, known);
   if (!known.has(scene)) known.set(scene, holdAll(scene, facts));
   return known.get(scene)!;
+}
+
+/**
+ * During a failover, a request can go either way, so no scene says that requests work. But the key
+ * task ticks only once the reader's own has gone the way that the point says.
+ */
+function findTrial(
+  scenes: readonly Scene[],
+  facts: readonly Fact[],
+  doneUs: number,
+): number | undefined {
+  // The sample that has a tick's result comes a microsecond later, and may have the next fault too.
+  const samples = [doneUs + 1, doneUs].map((us) => scenes.findLast(({ atUs }) => atUs <= us));
+  const scene = samples.find((sample) => sample && holdAll(sample, allowUnsettled(facts)));
+  return scene && Math.max(doneUs, scene.atUs);
+}
+
+function allowUnsettled(facts: readonly Fact[]): Fact[] {
+  return facts.map((fact) =>
+    fact.kind === 'requests' ? requests(fact.target, ...fact.verdicts, 'unsettled') : fact,
+  );
 }
 
 /**

@@ -206,7 +206,9 @@ export const lab = declareLab({
       needs: [condition('two etcd hosts off', ({ scene }) => countHostsOff(scene) >= 2, 'power')],
       breaks: /^etcd-\d$/,
       essentialAction: 'power-on etcd-2',
-      asserts: [hasQuorum(true), ...API_SERVERS_SERVE],
+      // The step passes once one API server is back. The others may be in a long back-off.
+      asserts: [hasQuorum(true), requests('api', 'works')],
+      clearestWith: API_SERVERS_SERVE,
       tasks: [
         {
           id: 'first',

@@ -324,7 +324,9 @@ export const lab = declareLab({
       ],
       breaks: /^cp-\d$/,
       essentialAction: 'power-on cp-3',
-      asserts: [hasQuorum(true), ...API_SERVERS_SERVE],
+      // The step passes once one API server is back. The others may be in a long back-off.
+      asserts: [hasQuorum(true), requests('api', 'works')],
+      clearestWith: API_SERVERS_SERVE,
       tasks: [
         {
           id: 'first',

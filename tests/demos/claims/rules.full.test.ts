@@ -257,6 +257,16 @@ test('the edits that the essay suggests end differently from the originals', asy
   expect(count(restart, 'restarted')).toBeGreaterThan(3);
 });
 
+test('after a refused edit, the sentence no longer speaks of the one before it', async () => {
+  const run = await open('rule-quorum');
+  play(run, 'write', 7);
+  edit(run, 'members');
+  expect(frameOf(run).text).toContain('count by the new rule');
+  edit(run, 'members -');
+  expect(frameOf(run).rule!.problem!.kind).toBe('refused');
+  expect(frameOf(run).text).toContain('count by the original rule');
+});
+
 test('a page’s edit reaches the live cluster', async () => {
   const page = new DemoPage('rule-quorum');
   const source = withReturn(readRuleFiles().quorum, '3');
