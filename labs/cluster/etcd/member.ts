@@ -69,6 +69,8 @@ export interface EtcdView {
   readonly commitIndex: number;
   readonly appliedIndex: number;
   readonly leaderId: string;
+  /** `--election-timeout`. Each wait is a random time between this and twice this. */
+  readonly electionTimeoutUs: number;
   /** When it last lost a leader, if it ever had one. */
   readonly lostLeaderUs: number | undefined;
   readonly revision: number;
@@ -276,6 +278,7 @@ function viewOf(server: EtcdServer): EtcdView {
     clusterId: membership.clusterId,
     memberId: membership.localId,
     role: node.role,
+    electionTimeoutUs: config.electionTicks * config.heartbeatUs,
     term: node.term,
     commitIndex: node.committed,
     appliedIndex,

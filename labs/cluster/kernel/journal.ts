@@ -28,6 +28,12 @@ export interface Journal {
   noteProcess(process: Process): void;
 }
 
+interface DrainRefusal {
+  readonly node: string;
+  readonly pod: string;
+  readonly reason: 'no-controller' | 'local-storage' | 'daemonset';
+}
+
 /** What a command-line client knows about its own requests. A later note replaces a field. */
 export interface ClientFacts {
   /** The path of kubectl's kubeconfig, whether or not the file exists. */
@@ -46,6 +52,8 @@ export interface ClientFacts {
     { readonly code: number; readonly details?: { kind?: string; name?: string } } | undefined;
   /** The gRPC code of the latest call that failed. */
   readonly rpcCode?: string;
+  /** For `kubectl drain`, on the last node that it refused to start on. */
+  readonly refusals?: readonly DrainRefusal[];
   /** A hostname that didn't resolve. */
   readonly unresolved?: string;
   /** What was wrong with the server's certificate, unless the server refused the client's. */

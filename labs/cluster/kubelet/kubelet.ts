@@ -45,7 +45,7 @@ export interface KubeletView {
   /** As it loaded them, from its configuration file and its flags. */
   readonly settings: Pick<
     Settings,
-    'clusterDns' | 'clusterDomain' | 'resolvConf' | 'staticPodPath'
+    'clusterDns' | 'clusterDomain' | 'evictionTransitionUs' | 'resolvConf' | 'staticPodPath'
   >;
   readonly hasLostNetwork: boolean;
   readonly hasDiskPressure: boolean;

@@ -3,6 +3,7 @@
  * time that another takes over, so the rules run around the moment when it lost its role.
  */
 import type { Lease } from '../../../cluster/api/index.ts';
+import type { EtcdView } from '../../../cluster/etcd/index.ts';
 import { SECOND, type HostTask } from '../../../cluster/kernel/index.ts';
 import { manifestPath } from '../../../topology/static-pods.ts';
 import { componentsOf } from '../../account/components.ts';
@@ -93,7 +94,7 @@ export function* whyHandedOver(
       : whyReassigned(world, name, loss);
   if (deliberate)
     return { ...deliberate, place, mechanism: deliberate.text, mechanismDetail: deliberate.detail };
-  const handover = describeHandover(name, old, heir, formatTime(loss.atUs));
+  const handover = describeHandover(world, name, old, heir, formatTime(loss.atUs));
   const lasting = causesOf([whyUnfit(world, old, name)]).map(({ did }) => did);
   const isOver = causesOf([lost]).some(({ did }) => !lasting.includes(did));
   return {
@@ -106,7 +107,17 @@ export function* whyHandedOver(
   };
 }
 
+/** The member that won had waited for its own timeout. */
+function describeElection(world: World, heir: string | undefined): string {
+  const hosts = present([world.host(heir), ...world.hostsOf('etcd')]);
+  const [view] = present(hosts.map((host) => world.view<EtcdView>(host, 'etcd')));
+  const seconds = view && view.electionTimeoutUs / SECOND;
+  const wait = seconds ? `, here ${seconds} to ${2 * seconds} seconds` : '';
+  return `A follower calls an election once it has heard no heartbeat for the election timeout${wait}. A leader that shuts down cleanly hands over without that wait.`;
+}
+
 function describeHandover(
+  world: World,
   name: Elected,
   old: ObservedHost,
   heir: string | undefined,
@@ -115,11 +126,13 @@ function describeHandover(
   const again = heir === old.name ? ' again' : '';
   if (name === 'etcd') {
     const result = heir ? `a majority elected ${heir}${again}` : 'no member has been elected yet';
-    const rule =
-      'A follower calls an election once it has heard no heartbeat for the election timeout, ' +
-      '1 to 2 seconds by default. A leader that shuts down cleanly hands over without that wait.';
     const mechanism = `${old.name} stopped leading etcd at ${time}, and ${result}.`;
-    return { text: mechanism, remarks: [rule], mechanism, topic: 'quorum' };
+    return {
+      text: mechanism,
+      remarks: [describeElection(world, heir)],
+      mechanism,
+      topic: 'quorum',
+    };
   }
   if (name === 'keepalived') {
     const result = heir ? `${heir} won the VRRP election${again}` : 'no other host has it yet';

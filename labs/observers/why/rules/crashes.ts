@@ -258,7 +258,7 @@ function describeCrash(host: ObservedHost, name: ComponentName, crash: Crash): F
 }
 
 /** The kubelet's reason, if a static pod's container was never created or started, and when. */
-function whyUnstarted(
+export function whyUnstarted(
   world: World,
   host: ObservedHost,
   name: ComponentName,

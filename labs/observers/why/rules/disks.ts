@@ -1,10 +1,12 @@
-import { HEALTHY_SYNC_US, MILLISECOND } from '../../../cluster/kernel/index.ts';
+import { HEALTHY_SYNC_US, MILLISECOND, SECOND } from '../../../cluster/kernel/index.ts';
+import type { KubeletView } from '../../../cluster/kubelet/index.ts';
 import { diskOf } from '../../scene.ts';
 import { programOf, type ObservedHost } from '../../state/hosts.ts';
 import { clickOf, listActions, listFaults } from '../blame/actions.ts';
 import { causeOf, type Finding } from '../finding.ts';
 import { aboutHost } from '../statement.ts';
 import type { World } from '../world.ts';
+import { formatTimeout } from './timeouts.ts';
 
 /** Below this, etcd only warns. */
 const HARMFUL_SYNC_US = 50 * HEALTHY_SYNC_US;
@@ -37,10 +39,12 @@ export function whyFull(world: World, { machine, name }: ObservedHost): Finding 
 export function whyShortOfDisk(world: World, host: ObservedHost): Finding {
   const fault = listFaults(world, 'fill-disk').findLast(({ what }) => what.machine === host.name);
   const causes = [causeOf(fault, `filled the disk of ${host.name}`)];
+  const { settings } = world.view<KubeletView>(host, 'kubelet') ?? {};
+  const wait = settings && formatTimeout(settings.evictionTransitionUs / SECOND);
   return (
     whyFull(world, host) ?? {
       text: `The disk of ${host.name} was too full, but has room again.`,
-      remarks: ['By default, DiskPressure lasts five minutes beyond that.'],
+      remarks: [wait && `The kubelet keeps reporting DiskPressure for ${wait} beyond that.`],
       place: host.name,
       causes,
       otherwise: 'Ask again then.',

@@ -13,9 +13,7 @@ import { blameDecision, findDecision } from '../blame/rule-edits.ts';
 import { formatCount, present, quote, type Finding } from '../finding.ts';
 import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
-
-/** The default of `--node-monitor-period`: how often the node controller asks its rule. */
-const MONITOR_PERIOD_SECONDS = 5;
+import { readNodeMonitorSeconds } from './timeouts.ts';
 
 const subjectOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`;
 
@@ -155,7 +153,8 @@ export function whyGivenUpEarly(world: World, node: Node, isSilent: boolean): Fi
   if (world.kernel.nowUs - world.timeOf(renewTime) > grace * SECOND) return undefined;
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
   const isOfThisTime = decision.atUs >= world.timeOf(ready?.lastTransitionTime) - SECOND;
-  const wasHeardInTime = !isSilent && silence + MONITOR_PERIOD_SECONDS < grace;
+  const period = readNodeMonitorSeconds(world, 'node-monitor-period', decision.atUs);
+  const wasHeardInTime = !isSilent && silence + period < grace;
   if (!isOfThisTime || !(decision.isLatest || wasHeardInTime)) return undefined;
   const predicate = `gave up on ${name} before its grace period of ${grace} seconds was over`;
   return blameDecision(world, decision, predicate);
@@ -167,10 +166,11 @@ export function wasRetimed(world: World, node: Node): boolean {
   if (!decision) return false;
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
   const afterUs = decision.atUs - world.timeOf(ready?.lastTransitionTime);
+  const period = readNodeMonitorSeconds(world, 'node-monitor-period', decision.atUs);
   // An edit that waits longer last differed one check before it gave up.
   return decision.result
     ? afterUs >= -SECOND
-    : afterUs >= -(MONITOR_PERIOD_SECONDS + 1) * SECOND && afterUs <= SECOND;
+    : afterUs >= -(period + 1) * SECOND && afterUs <= SECOND;
 }
 
 /** For a node that the API still shows as Ready. */

@@ -20,6 +20,8 @@ import { whyBlocked } from './network.ts';
 import { whyNotRunning } from './processes.ts';
 import { whyEtcdFails } from './quorum.ts';
 import { whyNoRuntime } from './runtime.ts';
+import { formatTimeout } from './timeouts.ts';
+import { whyRolledBack } from './upgrades.ts';
 
 /** kubeadm reads etcd's endpoints from the API, so an error about those is the API's. */
 const ETCD_PHASE = /^error(?!.*list of etcd endpoints).*etcd/m;
@@ -30,6 +32,8 @@ export function whyJoinFails(
   host: ObservedHost,
   { dials, process, ...run }: ClientRun,
 ): Finding[] {
+  const rollback = whyRolledBack(world, host, process);
+  if (rollback) return [rollback];
   const error = run.error.replace(/^.*\[WARNING .*$/gm, '');
   const config = process.argv
     .flatMap((word) => word.split('='))
@@ -142,9 +146,10 @@ function whyTokenUnknown(world: World, id: string): Finding {
   const { expiration = '' } = (secret as { data?: Record<string, string> } | undefined)?.data ?? {};
   const expirySeconds = parseTimestamp(atob(expiration)) ?? Infinity;
   const isExpired = expirySeconds < EPOCH_SECONDS + world.kernel.wallUs / SECOND;
+  const ttlSeconds = expirySeconds - (parseTimestamp(secret?.metadata.creationTimestamp) ?? 0);
   return {
     text: `The cluster has no valid bootstrap token ${id}.`,
-    remarks: ['By default, a token lasts 24 hours.'],
+    remarks: [isExpired ? `It was valid for ${formatTimeout(ttlSeconds)}.` : undefined],
     topic: 'authentication',
     causes: [
       blameDeletion(world, key) ??

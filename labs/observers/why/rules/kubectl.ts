@@ -12,6 +12,7 @@ import { whyNotAuthenticated, whyNotTrusted, whyNoTunnel } from './api-requests.
 import { whyCallBroke, whySomeCallsHang } from './api-servers.ts';
 import { whyExpired } from './certificates.ts';
 import { whyWorkloadFails } from './controllers.ts';
+import { whyDrainRefuses } from './drains.ts';
 import { whyUpdateRefused } from './edited-control-plane.ts';
 import { whyNamespaceStays } from './finalizers.ts';
 import { FALLBACK_SERVER, KubeconfigFile } from './kubeconfigs.ts';
@@ -43,7 +44,8 @@ export function whyKubectlFails(world: World, host: ObservedHost, run: ClientRun
   // A manifest may name another namespace than the command's.
   const namespace = /\/namespaces\/([^/]+)\//.exec(run.path ?? '')?.[1] ?? run.namespace!;
   const refused = whyRefused(world, error, { metadata: { namespace } } as KubeObject);
-  if (refused.length > 0) return refused;
+  if (refused.length > 0 || run.refusals)
+    return [...refused, ...whyDrainRefuses(world, run.refusals ?? [])];
   const isAdmin = kubeconfig === ADMIN_KUBECONFIG;
   const tunnel = (): Findings => [whyNoTunnel(world, run)];
   const wait = (): Findings => [whyWaitFails(world, run)];

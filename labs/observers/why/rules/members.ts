@@ -1,12 +1,15 @@
-/* Why etcd's member list keeps a new member out. */
+/* What a stale entry in etcd's member list does: it keeps a new member out, and costs a vote. */
 import type { EtcdView } from '../../../cluster/etcd/index.ts';
 import { etcdctlOn } from '../../../topology/empty-host.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { findCommand } from '../blame/actions.ts';
+import { blameDeletion, keyOf } from '../blame/objects.ts';
 import { causeOf, latestOf, type Evidence, type Finding } from '../finding.ts';
 import { readComponentLog } from '../logs.ts';
 import type { World } from '../world.ts';
 import { hostAt, resolve } from './addresses.ts';
+import { blameReset } from './joins.ts';
+import { findNode } from './nodes.ts';
 
 export const TOO_MANY_LEARNERS = /too many learner/;
 /** How etcd exits when it starts without data, under the ID of a member that had some. */
@@ -66,6 +69,35 @@ export function whyMemberLeftOver(world: World, host: ObservedHost): Finding | u
     evidence: member.evidence,
     causes: [causeOf(reset, `reset ${host.name} without removing its etcd member`)],
     next: `It stays listed until you run \`etcdctl member remove ${member.id}\`. Then reset ${host.name}, and join it again.`,
+    otherwise: 'Remove it with `etcdctl member remove`.',
+  };
+}
+
+/** For a host that was taken out of the cluster, by a reset or by deleting its Node. */
+export function whyMemberRetired(world: World, host: ObservedHost): Finding | undefined {
+  const { name } = host;
+  const status = world.component(host, 'etcd')?.status;
+  const reset = status === 'absent' ? blameReset(world, host) : undefined;
+  const deletion = !findNode(world, name) && blameDeletion(world, keyOf('Node', undefined, name));
+  if (!reset && !(deletion && status === 'off')) return undefined;
+  const member = listMembers(world).find((listed) => listed.host === host);
+  if (!member?.hasStarted || member.isLearner) return undefined;
+
+  let remark: string | undefined;
+  if (host.role === 'etcd') remark = '`kubeadm reset` doesn’t remove a member of an external etcd.';
+  else if (!reset) remark = 'Deleting a Node doesn’t remove its etcd member.';
+  else if (deletion && deletion.origin!.number < reset.origin!.number)
+    remark =
+      '`kubeadm reset` needs the Node to remove the member, and that had been deleted first.';
+  return {
+    text: `${name} has left the cluster, but its etcd member was never removed.`,
+    effect: 'it still counts toward the size of a quorum',
+    remarks: [remark],
+    place: `${name}/etcd`,
+    topic: 'quorum',
+    evidence: member.evidence,
+    causes: [reset],
+    next: `etcd lists ${name} until you run \`etcdctl member remove ${member.id}\`. Do that before you add a replacement.`,
     otherwise: 'Remove it with `etcdctl member remove`.',
   };
 }

@@ -21,10 +21,10 @@ import { whyNoPodNetwork, whyNoRuntime } from './runtime.ts';
 import { isMisdirected } from './restores.ts';
 import { whyDeaf } from './stale-watches.ts';
 import { isRebooting } from './power.ts';
+import { formatTimeout, readNodeMonitorSeconds } from './timeouts.ts';
 
 const MANAGER = 'kube-controller-manager';
-/** The default of `--node-monitor-grace-period`. */
-const GRACE_SECONDS = 50;
+const GRACE = 'node-monitor-grace-period';
 /** A kubelet that still hasn't reported this long after its start has some other problem. */
 const FIRST_REPORT_US = 15 * SECOND;
 
@@ -43,9 +43,11 @@ export function whyKubeletSilent(world: World, host: ObservedHost, localPort?: n
   const down = whyNotRunning(world, host, 'kubelet');
   const isSetUp = host.machine.files.isFile(KUBELET_CONF);
   const path = down && !isSetUp ? [] : whyNoApi(world, host, 'kubelet', localPort);
-  // On a control plane node, the API server is down with the host, which is no second cause.
-  const because =
-    down && !host.machine.isOn ? path.filter(({ topic }) => topic === 'network') : path;
+  // A control plane node's API server is down with its host or kubelet, which is no second cause.
+  const because = path.filter((finding) => {
+    if (!down) return true;
+    return host.machine.isOn ? !followsFrom(finding, down) : finding.topic === 'network';
+  });
   if (because.length === 0) return present([down]);
   const { clientPort, heartbeatPort } = world.view<KubeletView>(host, 'kubelet') ?? {};
   const isPartial = [clientPort, heartbeatPort].some(
@@ -66,6 +68,17 @@ export function whyKubeletSilent(world: World, host: ObservedHost, localPort?: n
   ]);
 }
 
+/** Whether every branch leads to this fault, or to one of those behind it. */
+function followsFrom(finding: Finding, fault: Finding): boolean {
+  const isPartOf = (link: Finding): boolean =>
+    formatStatement(link) === formatStatement(finding) ||
+    present(link.because ?? []).some(isPartOf);
+  const because = present(finding.because ?? []);
+  return (
+    isPartOf(fault) || (because.length > 0 && because.every((next) => followsFrom(next, fault)))
+  );
+}
+
 /** A load balancer can send heartbeats and the kubelet's other requests to different servers. */
 export function whyNoHeartbeats(world: World, host: ObservedHost): Finding[] {
   return whyKubeletSilent(world, host, world.view<KubeletView>(host, 'kubelet')?.heartbeatPort);
@@ -78,8 +91,10 @@ export function canReportPods(world: World, host: ObservedHost): boolean {
 
 function describeSilence(world: World, node: Node): Statement {
   const isRetimed = wasRetimed(world, node);
-  const span = isRetimed ? 'in time' : `for ${GRACE_SECONDS} seconds`;
-  const remark = `The changed rule in \`lost.ts\` decided when, in place of the usual ${GRACE_SECONDS} seconds.`;
+  const markedUs = world.timeOf(readyOf(node)?.lastTransitionTime);
+  const grace = formatTimeout(readNodeMonitorSeconds(world, GRACE, markedUs));
+  const span = isRetimed ? 'in time' : `for ${grace}`;
+  const remark = `The changed rule in \`lost.ts\` decided when, in place of the usual ${grace}.`;
   return {
     ...aboutHost(
       node.metadata.name!,
@@ -105,7 +120,7 @@ export function whyNodeNotReady(world: World, node: Node): Finding | undefined {
     if (unseen) return unseen;
     const ageUs = world.kernel.nowUs - (host?.process('kubelet')?.startedAtUs ?? -Infinity);
     const isWaiting = host && silence.length === 0 && !unfit;
-    const sinceUs = world.kernel.nowUs - GRACE_SECONDS * SECOND;
+    const sinceUs = world.kernel.nowUs - readNodeMonitorSeconds(world, GRACE) * SECOND;
     const isBack = isWaiting && ageUs < FIRST_REPORT_US;
     return {
       mechanism: isBack
@@ -184,7 +199,7 @@ function describeEviction(world: World, node: string): string | undefined {
 
 function findGraceEndUs(world: World, node: string): number {
   const { renewTime } = world.object<Lease>(keyOf('Lease', 'kube-node-lease', node))?.spec ?? {};
-  return world.timeOf(renewTime) + GRACE_SECONDS * SECOND;
+  return world.timeOf(renewTime) + readNodeMonitorSeconds(world, GRACE) * SECOND;
 }
 
 /** During its grace period, a silent node would be Ready even with a controller manager. */

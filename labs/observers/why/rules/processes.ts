@@ -17,6 +17,7 @@ import { GOOD_RUN_US } from '../recording/change-log.ts';
 import { aboutHost, formatSentence, type Statement } from '../statement.ts';
 import type { World } from '../world.ts';
 import { blameReset } from './joins.ts';
+import { whyMemberRetired } from './members.ts';
 import { awaiting, isRecovering, RECOVERY_US } from './recovery.ts';
 import { whyProbesFail } from './component-probes.ts';
 import { whyNoProxyPod } from './controllers.ts';
@@ -143,6 +144,8 @@ function whyFrozen(world: World, host: ObservedHost, name: string): Finding {
 }
 
 function whyAbsent(world: World, host: ObservedHost, name: string): Finding {
+  const retired = name === 'etcd' && whyMemberRetired(world, host);
+  if (retired) return retired;
   return {
     ...aboutComponent(host, name, 'isn’t set up'),
     causes: [blameReset(world, host)],

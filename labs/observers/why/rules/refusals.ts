@@ -12,6 +12,7 @@ import {
 import { latestOf, present, quote, type Finding } from '../finding.ts';
 import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
+import { describeCordonLeft } from './drains.ts';
 import { whyMissing } from './containers.ts';
 import { whyCordoned } from './nodes.ts';
 import { whyPodsFail } from './controllers.ts';
@@ -154,7 +155,7 @@ export function whyDrainBlocked(world: World, node: Node): Finding | undefined {
     );
     if (!pod) continue;
     const { name } = metadata;
-    const next = `The drain leaves ${name} cordoned until you run \`kubectl uncordon ${name}\`.`;
+    const next = describeCordonLeft(name!);
     return { ...describeBudget(world, budget, pod.metadata.name!), place: name, next };
   }
   return undefined;

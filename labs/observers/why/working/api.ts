@@ -7,7 +7,7 @@ import { whyNotRunning } from '../rules/processes.ts';
 import { formatSentence } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
-import { describeQuorum, describeStorage } from './etcd.ts';
+import { describeQuorum, describeStorage, findRetiredMembers, noteFirst } from './etcd.ts';
 import { causesOf, findVitalHosts, formatHosts } from './inquiries.ts';
 import { findApiPath, findClient, findQuorum, type ApiPath } from './paths.ts';
 
@@ -21,8 +21,10 @@ export function whyApiWorks(world: World): Inquiry {
   const [quorum, path] = [findQuorum(world)!, findApiPath(world)];
   const count = path.servers.length;
   const virtualIp = describeVirtualIp(world, path);
+  const retired = findRetiredMembers(world);
   const findings = [
     describeQuorum(world, quorum),
+    ...retired,
     quorum.leader.role === 'etcd' && !virtualIp ? describeStorage(path.servers) : undefined,
     virtualIp,
     describeEntry(world, path),
@@ -45,6 +47,7 @@ export function whyApiWorks(world: World): Inquiry {
   return {
     question: `Why does the API ${isShort || causesOf(findings).length > 0 ? 'still ' : ''}work?`,
     summary: `${holder}etcd ${etcd}, and ${servers} can read and write.`,
+    ...noteFirst(retired),
     findings,
     healthy: '',
     survivor: 'the API',

@@ -9,6 +9,7 @@ import { whyCannotLead, whyNoLeader } from '../rules/leases.ts';
 import { canReportPods, whyKubeletSilent, whyNoHeartbeats } from '../rules/nodes.ts';
 import { whyProxyIdle } from '../rules/service-rules.ts';
 import { stateOf } from '../rules/services.ts';
+import { readNodeMonitorSeconds } from '../rules/timeouts.ts';
 import { capitalize } from '../statement.ts';
 import type { WouldStop } from '../subjects.ts';
 import type { World } from '../world.ts';
@@ -16,8 +17,6 @@ import { findVitalHosts, formatHosts, formatNoVitalHost } from './inquiries.ts';
 import { findApiPath } from './paths.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
-/** The default of `--node-monitor-grace-period`. */
-const GRACE_SECONDS = 50;
 
 const formatEnding = (subject = 'it'): string =>
   `${capitalize(subject)} needs no further failure. Unless heartbeats resume, its pods are about to be marked not ready, and taken out of the Service.`;
@@ -100,7 +99,9 @@ function describeRecovery(world: World, pod: Pod, lost: ObservedHost): string {
   if (obstacle) return `The app wouldn’t come back on another node, because ${obstacle}.`;
   if (world.kernel.rules.isEdited('lost'))
     return 'The app would come back on another node only after the changed rule in `lost.ts` gives up on this one.';
-  const wait = formatCount(Math.round((GRACE_SECONDS + seconds) / 60), 'minute');
+  const total = readNodeMonitorSeconds(world, 'node-monitor-grace-period') + seconds;
+  const wait =
+    total < 50 ? formatCount(total, 'second') : formatCount(Math.round(total / 60), 'minute');
   return `The app would come back in about ${wait}, once its pods are replaced on another node.`;
 }
 

@@ -5,8 +5,10 @@ import type { ObservedHost } from '../../state/hosts.ts';
 import { PEER_PORT } from '../../state/peer-links.ts';
 import { reachability } from '../../state/reachability.ts';
 import { present, type Evidence, type Finding } from '../finding.ts';
+import { whyMemberRetired } from '../rules/members.ts';
 import { whyBlocked } from '../rules/network.ts';
 import { whyEtcdFails } from '../rules/quorum.ts';
+import { formatSentence } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
 import { causesOf, findVitalHosts, formatHosts, isEtcdLab, spell } from './inquiries.ts';
@@ -21,11 +23,14 @@ export function whyEtcdWorks(world: World): Inquiry {
   const isReachable = ({ machine }: ObservedHost): boolean =>
     !isEtcdLab(world) ||
     reachability(world.workstation.machine, machine, CLIENT_PORT) !== 'blocked';
+  const retired = findRetiredMembers(world);
   return {
     question: `Why does etcd ${still}work?`,
     summary: `etcd ${still}has a quorum, with ${count}.`,
+    ...noteFirst(retired),
     findings: [
       describeQuorum(world, quorum),
+      ...retired,
       describeLeader(world, quorum),
       describeClients(world, quorum),
     ],
@@ -37,6 +42,13 @@ export function whyEtcdWorks(world: World): Inquiry {
     ),
   };
 }
+
+export const findRetiredMembers = (world: World): Finding[] =>
+  present(world.sources.hosts.map((host) => whyMemberRetired(world, host)));
+
+/** Unlike a member that's down, a retired one won't come back, so the summary has to say so. */
+export const noteFirst = ([retired]: readonly Finding[]): Pick<Inquiry, 'note'> =>
+  retired ? { note: formatSentence(retired) } : {};
 
 export function describeQuorum(world: World, { leader, members, needed, voters }: Quorum): Finding {
   const missing = world.hostsOf('etcd').filter((host) => !members.includes(host));

@@ -1,17 +1,20 @@
 import { parseTimestamp, type Pod } from '../../../../cluster/api/index.ts';
 import { controllerOf, isTerminal } from '../../../../cluster/client/pod-control/index.ts';
 import { wallSeconds } from '../../../../cluster/net/tls/tls.ts';
-import type { Task } from '../../../../cluster/kernel/index.ts';
+import type { ClientFacts, Task } from '../../../../cluster/kernel/index.ts';
 import type { Client } from '../../client/client.ts';
 import { Failure } from '../../cli/failure.ts';
 import { fetchAll } from '../get/get.ts';
 import type { Session } from '../../client/session.ts';
+
+type Refusal = NonNullable<ClientFacts['refusals']>[number];
 
 /** Whether to remove a pod, with any warning or error to report about it. */
 interface Verdict {
   readonly goes: boolean;
   readonly warning?: string;
   readonly error?: string;
+  readonly reason?: Refusal['reason'];
 }
 
 /** The pods to remove from a node, and an error for each reason that the drain can't go ahead. */
@@ -40,13 +43,17 @@ export function* choosePods(session: Session, client: Client, node: string): Tas
   const going: Pod[] = [];
   const warnings = new Map<string, string[]>();
   const errors = new Map<string, string[]>();
+  const refusals: Refusal[] = [];
   for (const pod of pods) {
     const verdict = yield* filterPod(session, client, pod);
     if (verdict.goes) going.push(pod);
     const name = `${pod.metadata.namespace}/${pod.metadata.name}`;
     if (verdict.warning !== undefined) addTo(warnings, verdict.warning, name);
     if (verdict.error !== undefined) addTo(errors, verdict.error, name);
+    if (verdict.reason) refusals.push({ node, pod: pod.metadata.name!, reason: verdict.reason });
   }
+  const { process } = session;
+  if (refusals.length > 0) process.kernel.changes?.noteClient(process, () => ({ refusals }));
   const list = (reasons: ReadonlyMap<string, readonly string[]>): string[] => {
     return [...reasons].map(([why, names]) => `${why}: ${names.join(', ')}`);
   };
@@ -71,12 +78,16 @@ function* filterPod(session: Session, client: Client, pod: Pod): Task<Verdict> {
   const isLocal = pod.spec.volumes?.some(({ emptyDir }) => emptyDir !== undefined) ?? false;
   if (isLocal && !session.isOn('delete-emptydir-data')) {
     const error = 'Pods with local storage (use --delete-emptydir-data to override)';
-    return { goes: false, error };
+    return { goes: false, error, reason: 'local-storage' };
   }
   if (controllerOf(pod) !== undefined) return { goes: true };
   return session.isOn('force')
     ? { goes: true, warning: 'deleting Pods that declare no controller' }
-    : { goes: false, error: 'Pods that declare no controller (use --force to override)' };
+    : {
+        goes: false,
+        error: 'Pods that declare no controller (use --force to override)',
+        reason: 'no-controller',
+      };
 }
 
 /** Skips DaemonSet pods. They tolerate a cordon, so they would be recreated at once. */
@@ -92,7 +103,11 @@ function* filterDaemonSetPod(session: Session, client: Client, pod: Pod): Task<V
   }
   return session.isOn('ignore-daemonsets')
     ? { goes: false, warning: 'ignoring DaemonSet-managed Pods' }
-    : { goes: false, error: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
+    : {
+        goes: false,
+        error: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)',
+        reason: 'daemonset',
+      };
 }
 
 /** True if the pod has been terminating for longer than `--skip-wait-for-delete-timeout`. */
