@@ -4,6 +4,7 @@ import type { Network } from './network.ts';
 import type { NetworkNamespace } from './network-namespace.ts';
 import type { Destination } from './packet-filter.ts';
 import type { Process } from './process.ts';
+import type { SynStep } from './tap.ts';
 import { SECOND } from './time.ts';
 import type { CancelWait, Wait } from './wait.ts';
 
@@ -44,6 +45,9 @@ export function handshake(
         forwarded: (reached) => {
           for (const tap of network.taps) tap.forwarded?.(process, reached);
         },
+        stepped: (step) => {
+          if (!isOver) network.noteStep(process, wanted, step);
+        },
       });
       const send = (waitUs: number): void => {
         syn.send();
@@ -62,6 +66,7 @@ interface Outcome {
   readonly accepted: (listener: Listener, route: Route) => void;
   readonly failed: (why: DialError) => void;
   readonly forwarded: (reached: Destination) => void;
+  readonly stepped: (step: SynStep) => void;
 }
 
 /** Routes a connection's SYN to its destination. */
@@ -83,10 +88,13 @@ class Syn {
   send(): void {
     if (this.#to.isDropped) return;
     const target = this.#network.find(this.#to.address, this.#from);
-    if (target === undefined) this.#miss(this.#from, this.#to.address);
+    if (target === undefined) this.#miss(this.#from, this.#to);
     else {
-      const passage = { ports: { destination: this.#to.port } };
-      this.#network.transmit(this.#from, target, () => this.#arrive(target), 0, passage);
+      const { port } = this.#to;
+      const passage = { ports: { destination: port } };
+      const arrive = (): void => this.#arrive(target);
+      const arrivesAtUs = this.#network.transmit(this.#from, target, arrive, 0, passage);
+      if (arrivesAtUs === undefined) this.#outcome.stepped({ kind: 'lost', at: target, port });
     }
   }
 
@@ -95,6 +103,7 @@ class Syn {
     const to = this.#to;
     const isFromOutside = target.host !== this.#from.host;
     const reached = isFromOutside ? this.#translateAt(target) : to;
+    if (reached !== to) this.#outcome.stepped({ kind: 'translated', at: target, to: reached });
     if (reached.isDropped) return;
     if (reached === to) {
       this.#answer(target, { address: to.address }, to.port);
@@ -103,11 +112,12 @@ class Syn {
     this.#outcome.forwarded(reached);
     const pod = this.#network.find(reached.address, target);
     const { address, port } = reached;
-    if (pod === undefined) this.#miss(target, address);
+    if (pod === undefined) this.#miss(target, reached);
     else if (pod.host === target.host) this.#answer(pod, { address }, port);
     else {
       const route = { address, via: target };
-      this.#network.transmit(target, pod, () => this.#answer(pod, route, port));
+      const arrivesAtUs = this.#network.transmit(target, pod, () => this.#answer(pod, route, port));
+      if (arrivesAtUs === undefined) this.#outcome.stepped({ kind: 'lost', at: pod, port });
     }
   }
 
@@ -120,23 +130,33 @@ class Syn {
   }
 
   #answer(target: NetworkNamespace, route: Route, port: number): void {
-    const { accepted, failed } = this.#outcome;
+    const { accepted, failed, stepped } = this.#outcome;
     const listener = target.listeners.get(port);
+    const wasOpen = listener?.isBoundTo(route.address);
     const arrive = (): void => {
-      const isOpen = listener?.isBoundTo(route.address) && target.listeners.get(port) === listener;
-      if (listener && isOpen) accepted(listener, route);
-      else failed('ECONNREFUSED');
+      if (listener && wasOpen && target.listeners.get(port) === listener) {
+        accepted(listener, route);
+        return;
+      }
+      if (wasOpen) stepped({ kind: 'refused', at: target, port });
+      failed('ECONNREFUSED');
     };
     const passage = { via: route.via, ports: { source: port } };
-    this.#network.transmit(target, this.#from, arrive, 0, passage);
+    const arrivesAtUs = this.#network.transmit(target, this.#from, arrive, 0, passage);
+    if (arrivesAtUs === undefined) stepped({ kind: 'lost', at: target, port });
+    else if (!wasOpen) stepped({ kind: 'refused', at: target, port });
   }
 
   /** Handles an unassigned pod IP: the node's ARP lookup times out and it reports EHOSTUNREACH. */
-  #miss(at: NetworkNamespace, address: string): void {
+  #miss(at: NetworkNamespace, to: Destination): void {
     const network = this.#network;
+    const { address } = to;
     const router = network.routerTo(address)?.netns;
-    if (router === undefined) return;
-    network.transmit(at, router, () => {
+    if (router === undefined) {
+      this.#outcome.stepped({ kind: 'unassigned', to, isLost: false });
+      return;
+    }
+    const arrivesAtUs = network.transmit(at, router, () => {
       network.kernel.after(ARP_TIMEOUT_US, () => {
         if (network.find(address, router) !== undefined) return;
         const via = at === this.#from ? undefined : at;
@@ -145,5 +165,6 @@ class Syn {
         });
       });
     });
+    this.#outcome.stepped({ kind: 'unassigned', to, isLost: arrivesAtUs === undefined });
   }
 }

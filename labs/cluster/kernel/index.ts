@@ -60,6 +60,7 @@ export {
   type Destination,
   type FilterRule,
   type Ports,
+  type ServiceMatch,
   type DnatRule,
   type Verdict,
 } from './packet-filter.ts';
@@ -72,7 +73,7 @@ export { hash32, Random } from './random.ts';
 export { RawSocket, type Packet } from './raw-socket.ts';
 export { exitStatus, parseSignal, signalNumbers, type Exit, type Signal } from './signal.ts';
 export { NullStream, Stream, type StreamError, type Terminal, type WindowSize } from './stream.ts';
-export type { ProgramTap, SentDatagram, Tap } from './tap.ts';
+export type { ProgramTap, SentDatagram, SynStep, Tap } from './tap.ts';
 export type { Thread } from './thread.ts';
 export * from './time.ts';
 export { Trace, TRACE_CAPACITY, type TraceEvent } from './trace.ts';

@@ -29,10 +29,11 @@ export class Listener {
     port: number,
     addresses: readonly string[] = ['0.0.0.0'],
   ): Listener | 'EADDRINUSE' {
-    const { listeners } = process.netns;
+    const { firstListenUs, listeners } = process.netns;
     if (listeners.has(port)) return 'EADDRINUSE';
     const listener = new Listener(process, port, addresses);
     listeners.set(port, listener);
+    if (!firstListenUs.has(port)) firstListenUs.set(port, process.nowUs);
     process.hold(listener);
     return listener;
   }
@@ -63,8 +64,11 @@ export class Listener {
 
   release(isPowerLoss: boolean): void {
     this.#backlog.close();
-    const { listeners } = this.netns;
-    if (listeners.get(this.port) === this) listeners.delete(this.port);
+    const { closedPortsUs, listeners } = this.netns;
+    if (listeners.get(this.port) === this) {
+      listeners.delete(this.port);
+      closedPortsUs.set(this.port, this.process.nowUs);
+    }
     for (;;) {
       const waiting = this.#backlog.poll();
       if (waiting === undefined) return;

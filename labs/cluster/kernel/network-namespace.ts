@@ -21,6 +21,10 @@ export class NetworkNamespace {
   readonly neighbours = new Map<string, NetworkNamespace>();
   /** TCP listeners, by port. */
   readonly listeners = new Map<number, Listener>();
+  /** For observers: when each port was first listened on. */
+  readonly firstListenUs = new Map<number, number>();
+  /** For observers: when a listener last closed each port. */
+  readonly closedPortsUs = new Map<number, number>();
   readonly rawSockets = new Set<RawSocket>();
   /** UDP sockets, by port. */
   readonly datagramSockets = new Map<number, DatagramSocket>();

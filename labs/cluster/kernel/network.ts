@@ -9,7 +9,7 @@ import type { NetworkNamespace } from './network-namespace.ts';
 import type { Destination, PacketRoute, PacketTraits, Ports } from './packet-filter.ts';
 import type { Process } from './process.ts';
 import { SECOND } from './time.ts';
-import type { Tap } from './tap.ts';
+import type { SynStep, Tap } from './tap.ts';
 import { after, select, sleep, type Task } from './wait.ts';
 import { currentCause } from './cause.ts';
 
@@ -247,6 +247,7 @@ export class Network {
     const wanted = { address: address === '0.0.0.0' ? '127.0.0.1' : address, port };
     const to = netns.host.netns.filter.translate(wanted, netns);
     for (const tap of this.taps) tap.dialling(process, wanted, to);
+    if (to !== wanted) this.noteStep(process, wanted, { kind: 'translated', at: netns, to });
     const { host, kernel, nowUs: startUs } = process;
     kernel.changes?.noteDial(process, address, port);
     const isCaused = currentCause() !== undefined;
@@ -257,6 +258,10 @@ export class Network {
     return result;
   }
 
+  noteStep(process: Process, wanted: Destination, step: SynStep): void {
+    for (const tap of this.taps) tap.stepped?.(process, wanted, step);
+  }
+
   *#reach(
     process: Process,
     wanted: Destination,
@@ -264,6 +269,7 @@ export class Network {
     timeoutUs: number,
   ): Task<Connection | DialError> {
     if (!this.#isKnown(to.address)) {
+      this.noteStep(process, wanted, { kind: 'unassigned', to, isLost: false });
       yield* sleep(Math.min(ARP_TIMEOUT_US, timeoutUs));
       return timeoutUs < ARP_TIMEOUT_US ? 'ETIMEDOUT' : 'EHOSTUNREACH';
     }

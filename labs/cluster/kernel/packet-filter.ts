@@ -56,6 +56,17 @@ export interface Destination {
   readonly protocol?: 'TCP' | 'UDP';
   /** Set if a rule dropped the packet, so there will be no reply. */
   readonly isDropped?: true;
+  /** For observers: set if one of kube-proxy's rules chose this destination. */
+  readonly service?: ServiceMatch;
+}
+
+export interface ServiceMatch {
+  readonly namespace: string;
+  readonly name: string;
+  /** The Service's own port, also for a packet to its node port. */
+  readonly port: number;
+  /** 'only-remote': a `Local` traffic policy ruled out the endpoints, which are on other nodes. */
+  readonly endpoints: 'some' | 'none' | 'only-remote';
 }
 
 /**

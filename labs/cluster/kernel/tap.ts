@@ -14,12 +14,25 @@ export interface SentDatagram {
   readonly arrivesAtUs: number | undefined;
 }
 
+/** What became of a connection's SYN. A retransmission reports its steps again. */
+export type SynStep =
+  /** A DNAT rule on this host matched it. */
+  | { readonly kind: 'translated'; readonly at: NetworkNamespace; readonly to: Destination }
+  /** It arrived, and nothing listened on its port. */
+  | { readonly kind: 'refused'; readonly at: NetworkNamespace; readonly port: number }
+  /** It was lost on the way to this namespace, or the reply was. */
+  | { readonly kind: 'lost'; readonly at: NetworkNamespace; readonly port: number }
+  /** Nothing has its IP address. `isLost` if it didn't even get to the node with that pod CIDR. */
+  | { readonly kind: 'unassigned'; readonly to: Destination; readonly isLost: boolean };
+
 /** Observes network traffic as it happens. A tap must not affect the simulation. */
 export interface Tap {
   /** Called when a process starts to connect. `reached` is the destination after DNAT. */
   dialling(process: Process, wanted: Destination, reached: Destination): void;
   /** Called when the host that a process dialled rewrites the destination, as for a NodePort. */
   forwarded?(process: Process, reached: Destination): void;
+  /** Called where a SYN is redirected or stopped. `wanted` is the object that `dialling` got. */
+  stepped?(process: Process, wanted: Destination, step: SynStep): void;
   /** Called when the connection attempt succeeds or fails. */
   dialled(process: Process, wanted: Destination, result: Connection | DialError): void;
   /** Called for each message sent. `arrivesAtUs` is undefined if the message was dropped. */

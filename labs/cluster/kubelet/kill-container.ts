@@ -49,6 +49,7 @@ export function* killContainer(
     message ?? `Stopping container ${name}`,
   );
   notePod(process.host, pod.metadata, { type: 'killing', container: name, why: message ?? '' });
+  process.kernel.changes?.pods.noteKill(container.sandbox);
   let left = graceSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30;
   const specs = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])];
   if (specs.some(({ lifecycle }) => lifecycle?.preStop)) {

@@ -2,6 +2,8 @@
 import type { Pod } from '../api/index.ts';
 import { podStatusText } from '../api/kinds/pod-printer.ts';
 import type { Host } from '../kernel/index.ts';
+import type { ContainerStore } from './runtime/container-store.ts';
+import type { Sandbox } from './runtime/container.ts';
 
 export type PodNote =
   /** The kubelet's watch has delivered a new pod, the start of its deletion, or its removal. */
@@ -29,7 +31,19 @@ export type PodNote =
     }
   | { readonly type: 'unreported' };
 
+/** What the kubelet notes so that a failed request can name the pod that it was sent to. */
+export interface PodJournal {
+  /** Called when a pod has got its network, and so its IP address. */
+  noteSandbox(pod: Pod, sandbox: Sandbox, store: ContainerStore): void;
+  /** Called when the kubelet starts to stop a container, before any preStop hook. */
+  noteKill(sandbox: Sandbox): void;
+}
+
 declare module '../kernel/journal.ts' {
+  interface ChangeJournal {
+    readonly pods: PodJournal;
+  }
+
   interface Notes {
     pod: PodNote;
     /** By `namespace/name container kind`: a failed probe's output, or true. */

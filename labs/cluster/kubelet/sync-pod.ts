@@ -195,7 +195,10 @@ function* makeSandbox({ runtime, pod, context }: PodSync): Task<Sandbox | string
   const dnsFault = checkPodDns(context, pod);
   if (dnsFault !== undefined) return dnsFault;
   const memoryLimit = podMemoryLimitOf(pod);
-  return yield* runtime.runSandbox({ ...whose, ...where, attempt, memoryLimit });
+  const sandbox = yield* runtime.runSandbox({ ...whose, ...where, attempt, memoryLimit });
+  if (typeof sandbox !== 'string')
+    context.process.kernel.changes?.pods.noteSandbox(pod, sandbox, runtime.store);
+  return sandbox;
 }
 
 function portMappingsOf({ spec }: Pod): PortMapping[] {

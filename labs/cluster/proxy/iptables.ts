@@ -1,6 +1,13 @@
 import { isSame } from '../api/index.ts';
 import { currentCause, findLoadedModule, isInRange } from '../kernel/index.ts';
-import type { AddressRange, Destination, DnatRule, Process, Random } from '../kernel/index.ts';
+import type {
+  AddressRange,
+  Destination,
+  DnatRule,
+  Process,
+  Random,
+  ServiceMatch,
+} from '../kernel/index.ts';
 import type { Backend, ServiceRule } from './rules.ts';
 
 /** A Service without endpoints is redirected to this closed port, so the connection is refused. */
@@ -85,7 +92,7 @@ export function translationOf(
       (isOwn ? byPort.get(`${protocol} ${port}`) : undefined);
     const match = rule && follow(rule, to, client, nodeState);
     if (currentCause()) journal?.notePacket(writer!, { translation, client, to, ...match });
-    return match?.reached;
+    return match && { ...match.reached, service: describeMatch(match.rule, match.backends) };
   };
   const translation: ProxyTranslation = Object.assign(translate, {
     writer,
@@ -113,6 +120,12 @@ function follow(rule: ServiceRule, to: Destination, client: string, nodeState: N
   if (rule.backends.length === 0) reached = { address: addresses[0]!, port: REFUSED_PORT };
   else if (backends.length > 0) reached = choose(rule, backends, client, nodeState);
   return { rule, backends, reached };
+}
+
+function describeMatch(rule: ServiceRule, usable: readonly Backend[]): ServiceMatch {
+  const [namespace = '', name = ''] = rule.name.split(/[/:]/);
+  const others = rule.backends.length > 0 ? 'only-remote' : 'none';
+  return { namespace, name, port: rule.port, endpoints: usable.length > 0 ? 'some' : others };
 }
 
 function choose(

@@ -15,6 +15,7 @@ const stories = [
   'mistakes.txt',
   'hosts.txt',
   'reports.txt',
+  'requests.txt',
   'rules.txt',
 ]
   .flatMap((file) =>

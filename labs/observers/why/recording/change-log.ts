@@ -20,6 +20,9 @@ import type {
 import { baseName, LOGIN_ARGV, type Machine } from '../../../cluster/machine/index.ts';
 import type { Fault } from '../../../topology/fault.ts';
 import { setNewest } from '../../inside/recording/actions.ts';
+import type { SentRequest } from '../../outcomes/outcome-shape.ts';
+import { PodLog } from '../../outcomes/pod-log.ts';
+import { RequestWatch } from '../../outcomes/request-watch.ts';
 
 export interface Origin {
   readonly atUs: number;
@@ -69,6 +72,8 @@ export interface ClientRun extends ClientFacts {
   error: string;
   /** The `address:port` of each connection that it tried, before DNAT. */
   readonly dials: Set<string>;
+  /** The latest requests of an application's client, such as curl, and how each one ended. */
+  readonly requests: SentRequest[];
   endUs?: number;
 }
 
@@ -79,12 +84,14 @@ const FILE_MAX_CHARS = 32_000;
 const ERROR_MAX_CHARS = 2_000;
 const ADMIN_TOOLS = /^(etcdctl|etcdutl|kubeadm)$/;
 const CLIENTS = /^(kubectl|etcdctl|kubeadm|curl|wget|nc|ping|nslookup|dig|ssh|scp|crictl)$/;
+const APP_CLIENTS = /^(curl|wget|nc)$/;
 /** A component that has run for this long got past its start. An API server gives up after 20 s. */
 export const GOOD_RUN_US = 35_000_000;
 
 export class ChangeLog implements ChangeJournal {
   /** The clients that the reader's latest such command line ran. */
   readonly clients = new Map<Process, ClientRun>();
+  readonly pods = new PodLog(this);
   /** By `HOST/PROGRAM`: when its last run that wasn't a failed start began. */
   readonly goodStartsUs = new Map<string, number>();
   /** Counts the deletions and writes of API objects, for readers that cache what they derive. */
@@ -97,6 +104,7 @@ export class ChangeLog implements ChangeJournal {
   readonly #kinds = new Map<string, Map<string, Change<keyof Changes>[]>>();
   /** For the commands of an ssh session, whose cause is the input that logged in. */
   readonly #remoteInputs = new WeakMap<Process, number | undefined>();
+  readonly #watches = new WeakMap<Process, RequestWatch>();
   #lineInput: number | undefined;
   #count = 0;
   #clientsInput = 0;
@@ -200,6 +208,7 @@ export class ChangeLog implements ChangeJournal {
     if (exit) {
       const run = this.clients.get(process);
       if (run) run.endUs = nowUs;
+      this.#watches.get(process)?.stop();
       if (/^(iptables|tc$)/.test(program)) this.#noteNetwork(process);
       if (!this.#isActor(process) && nowUs - startedAtUs > GOOD_RUN_US) {
         setNewest(this.goodStartsUs, `${host.name}/${program}`, startedAtUs, SUBJECTS_PER_KIND_MAX);
@@ -219,9 +228,24 @@ export class ChangeLog implements ChangeJournal {
       if (input === undefined || input < this.#clientsInput || !CLIENTS.test(program)) return;
       if (input > this.#clientsInput) this.clients.clear();
       this.#clientsInput = input;
-      const run = { process, program, error: '', dials: new Set<string>() };
-      setNewest(this.clients, process, run, CHANGES_PER_SUBJECT_MAX);
+      this.#addClient(process, program);
     }
+  }
+
+  #addClient(process: Process, program: string): void {
+    // In a loop of many requests, the few that failed are the ones to ask about.
+    if (this.clients.size >= CHANGES_PER_SUBJECT_MAX) {
+      const spare = [...this.clients.keys()].find(({ exit }) => exit?.code === 0);
+      if (spare) this.clients.delete(spare);
+    }
+    const run: ClientRun = { process, program, error: '', dials: new Set(), requests: [] };
+    setNewest(this.clients, process, run, CHANGES_PER_SUBJECT_MAX);
+    if (!APP_CLIENTS.test(program)) return;
+    const keep = (request: SentRequest): void => {
+      if (run.requests.push(request) > CHANGES_PER_SUBJECT_MAX) run.requests.shift();
+    };
+    this.#watches.get(process)?.stop();
+    this.#watches.set(process, new RequestWatch(process, this.pods, keep));
   }
 
   /** Notes the rules and settings that weren't there when such a tool last exited. */

@@ -16,9 +16,10 @@ import { whyBlocked } from './network.ts';
 import { whyPodFails } from './pods.ts';
 import { whyOff } from './power.ts';
 import { whyEtcdFails } from './quorum.ts';
+import { whyRequestFailed } from './requests.ts';
 import { whyNoRuntime } from './runtime.ts';
 import { whyFrozen } from './service-rules.ts';
-import { sandboxOf, selectPods, targetPortOf, whyServiceFails } from './services.ts';
+import { whyServiceFails } from './services.ts';
 import { whyConfigIgnored, whyUnsupported } from './unsimulated.ts';
 
 const NAME_MAX_CHARS = 40;
@@ -96,20 +97,9 @@ function whyProgramFails(world: World, host: ObservedHost, run: ClientRun): Find
 }
 
 /** For an HTTP error from a pod, whether the request went to it or to its Service. */
-function whyWrongPage(world: World, { dials }: ClientRun): Findings {
-  const [address, portText] = [...dials].at(-1)?.split(':') ?? [];
-  const port = Number(portText);
-  const { pods, services } = world.sources.stored;
-  for (const service of services()) {
-    const { clusterIP, ports = [], selector } = service.spec;
-    const used = ports.find(
-      (entry) => port === (clusterIP === address ? entry.port : entry.nodePort),
-    );
-    const [pod] = used && selector ? selectPods(world, service, { matchLabels: selector }) : [];
-    if (pod) return [whyConfigIgnored(world, pod, targetPortOf(service, pod, used!.port) ?? port)];
-  }
-  const pod = pods().find(({ spec, status }) => status?.podIP === address && !spec.hostNetwork);
-  return [pod && whyConfigIgnored(world, pod, port)];
+function whyWrongPage(world: World, { requests }: ClientRun): Findings {
+  const { pod, port = 0 } = requests.at(-1)?.server ?? {};
+  return [pod && whyConfigIgnored(world, pod.object, port)];
 }
 
 /** That no rule applies doesn't show that the cluster is healthy. */
@@ -144,9 +134,12 @@ function whyDialsFail(world: World, host: ObservedHost, run: ClientRun): Finding
   const text = TLS_PROBLEMS[tls];
   const otherwise = 'Check the address, and the CA and certificate that the command was given.';
   if (text) return [{ text, topic: 'certificates', otherwise }];
+  const request = run.requests.findLast(({ failure }) => failure);
+  if (request) return whyRequestFailed(world, host, request);
   return [...dials].flatMap((authority) => whyDialFails(world, host, authority));
 }
 
+/** For a connection to a host's own address, or to one that neither a rule nor a pod took. */
 export function whyDialFails(world: World, client: ObservedHost, authority: string): Finding[] {
   const [address = '', portText] = authority.split(':');
   const port = Number(portText);
@@ -174,14 +167,9 @@ export function whyDialFails(world: World, client: ObservedHost, authority: stri
       },
     ];
   }
-  const server = hostAt(world, client, address);
   if (port === 6443)
     return whyNoApiAt(world, client, { authority, blame: () => undefined }, 'kubectl');
-  const pod = pods().find(
-    ({ spec, status }) =>
-      status?.podIP === address && (!spec.hostNetwork || usesPort(spec.containers, port)),
-  );
-  const host = server ?? world.host(pod?.spec.nodeName);
+  const host = hostAt(world, client, address);
   if (!host) return [whyAddressUnused(world, address)];
   const path = present([whyOff(world, host), ...whyBlocked(world, client, host, port)]);
   if (path.length > 0) return path;
@@ -190,12 +178,16 @@ export function whyDialFails(world: World, client: ObservedHost, authority: stri
   );
   const inner = exposed?.spec.ports?.find(({ nodePort }) => nodePort === port)?.port;
   if (exposed) return present([whyServiceFails(world, exposed, host, inner)]);
+  const pod = pods().find(
+    ({ spec, status }) =>
+      spec.hostNetwork && status?.podIP === address && usesPort(spec.containers, port),
+  );
   if (!pod && port !== 2379 && !host.machine.netns.listeners.has(port))
     return [whyPortUnused(world, host, port)];
   return present([
     port === 2379
       ? (whyEtcdFails(world, host) ?? whyExpired(world, host, 'etcd'))
-      : pod && whyPodSilent(world, pod, port),
+      : pod && whyPodSilent(world, host, pod, port),
   ]);
 }
 
@@ -217,8 +209,14 @@ function whyPortUnused(world: World, host: ObservedHost, port: number): Finding 
   };
 }
 
-function whyPodSilent(world: World, pod: Pod, port: number): Finding | undefined {
-  const isClosed = sandboxOf(world, pod)?.netns.listeners.has(port) === false;
+/** For a pod on its host's network. */
+function whyPodSilent(
+  world: World,
+  host: ObservedHost,
+  pod: Pod,
+  port: number,
+): Finding | undefined {
+  const isClosed = !host.machine.netns.listeners.has(port);
   return (
     whyPodFails(world, pod) ??
     whyFrozen(world, pod) ??

@@ -64,6 +64,12 @@ function whyProxyUnaware(world: World, service: Service, host: ObservedHost): Fi
   return whyUnaware(world, host, 'kube-proxy', service, ...pods);
 }
 
+/** Whether a node's rules, if they differ from the EndpointSlices, are only a moment behind. */
+export function isProxyCurrent(world: World, service: Service, host: ObservedHost): boolean {
+  const fault = whyProxyIdle(world, host) ?? whyProxyUnaware(world, service, host);
+  return !fault && findWatchOutage(world, host) === undefined;
+}
+
 export function whyStaleRules(
   world: World,
   service: Service,
@@ -98,10 +104,8 @@ export function whyNodesMissOut(
   world: World,
   service: Service,
   pods: readonly Pod[],
-  from?: ObservedHost,
+  hosts: readonly ObservedHost[],
 ): Finding[] {
-  const hosts = from ? [from] : world.hostsOf('kube-proxy');
-  const stale = distinct(hosts.map((host) => whyStaleRules(world, service, host)));
   const isLocal =
     service.spec.externalTrafficPolicy === 'Local' && service.spec.type !== 'ClusterIP';
   const empty = isLocal
@@ -109,7 +113,7 @@ export function whyNodesMissOut(
         ({ name, role }) => role === 'worker' && !pods.some(({ spec }) => spec.nodeName === name),
       )
     : [];
-  return [...stale, ...empty.map((host) => whyNoLocalPod(world, service, pods, host))];
+  return empty.map((host) => whyNoLocalPod(world, service, pods, host));
 }
 
 function whyNoLocalPod(
@@ -160,8 +164,11 @@ export function whyPodsUnreachable(
   return because.length > 0 ? [{ text, place: from.name, because }] : [];
 }
 
-const ruleOn = ({ machine }: ObservedHost, { spec }: Service, port = spec.ports?.[0]?.port) =>
-  proxyRulesOn(machine)?.find((one) => one.address === spec.clusterIP && one.port === port);
+export const ruleOn = (
+  { machine }: ObservedHost,
+  { spec }: Service,
+  port = spec.ports?.[0]?.port,
+) => proxyRulesOn(machine)?.find((one) => one.address === spec.clusterIP && one.port === port);
 
 /** What the health observer predicts for a Service's requests. It follows only TCP. */
 export function checkRequests(

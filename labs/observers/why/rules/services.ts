@@ -15,13 +15,12 @@ import {
   argumentsOf,
   blameDeletion,
   blameField,
-  blamePodField,
   describeObject,
-  sourceOf,
   templateOf,
 } from '../blame/objects.ts';
 import {
   causeOf,
+  distinct,
   firstOf,
   formatList,
   latestOf,
@@ -34,15 +33,19 @@ import type { World } from '../world.ts';
 import { askAgain } from './overdue.ts';
 import { whyNoController, whyPodsFail, whyWorkloadFails } from './controllers.ts';
 import { whyMisrouted } from './edited-workloads.ts';
-import { whyPodLacksApi } from './pod-clients.ts';
+import { whyBetweenPods } from './pod-turnover.ts';
+import type { Route } from './refusing-pods.ts';
+import { whyBackendStopped, whyPortClosed } from './service-backends.ts';
 import {
   checkRequests,
+  isProxyCurrent,
+  ruleOn,
   whyApiEndpointsFail,
   whyFrozen,
   whyNodesMissOut,
   whyPodsUnreachable,
+  whyStaleRules,
 } from './service-rules.ts';
-import { whyConfigIgnored } from './unsimulated.ts';
 
 export function selectPods(
   world: World,
@@ -61,6 +64,13 @@ export function selectPods(
     );
 }
 
+export function podsBehind(world: World, service: Service): Pod[] {
+  const { selector } = service.spec;
+  return selector ? selectPods(world, service, { matchLabels: selector }) : [];
+}
+
+const isTerminating = ({ metadata }: Pod): boolean => Boolean(metadata.deletionTimestamp);
+
 export const stateOf = (world: World, { metadata }: Service): ServiceState =>
   world.state.services.find(
     ({ name, namespace }) => name === metadata.name && namespace === metadata.namespace,
@@ -78,9 +88,7 @@ export function whyServiceFails(
 ): Finding | undefined {
   const { name, namespace } = service.metadata;
   const find = (): Finding | undefined => {
-    const pods = service.spec.selector
-      ? selectPods(world, service, { matchLabels: service.spec.selector })
-      : [];
+    const pods = podsBehind(world, service);
     const title = capitalize(describeObject(service));
     const place = `Service/${name}`;
     const slices = `kubectl get endpointslices -n ${namespace} -l ${SERVICE_LABEL}=${name}`;
@@ -103,22 +111,24 @@ export function whyServiceFails(
       };
     }
     const { endpoints } = stateOf(world, service);
+    const hosts = from ? [from] : world.hostsOf('kube-proxy');
     const serving = pods.filter(({ status }) =>
       endpoints.some(({ ip, isReady }) => isReady && ip === status?.podIP),
     );
     const because = present([
       whyWrongPodsChosen(world, service, pods, from),
       whyStaleEndpoints(world, service, pods),
-      whyPortClosed(world, service, serving, port) ?? whyNoDatagrams(world, service, serving, port),
+      whyPortClosed(world, { service, port }, serving) ??
+        whyNoDatagrams(world, service, serving, port),
       ...whyApiEndpointsFail(world, service, from),
       ...firstOf(
+        () => [serving.some(isTerminating) ? whyInGap(world, service) : undefined],
         () => whyPodsFail(world, serving),
         () => serving.map((pod) => whyFrozen(world, pod)),
       ),
-      ...whyNodesMissOut(world, service, serving, from),
-      ...(from ? [from] : world.hostsOf('kube-proxy')).flatMap((host) =>
-        whyPodsUnreachable(world, service, serving, host),
-      ),
+      ...whyRulesDiffer(world, { service, port }, hosts),
+      ...whyNodesMissOut(world, service, serving, hosts),
+      ...hosts.flatMap((host) => whyPodsUnreachable(world, service, serving, host)),
     ]);
     if (because.length === 0) return undefined;
     const isTotal = checkRequests(world, service, from, port).level === 'down';
@@ -127,6 +137,50 @@ export function whyServiceFails(
     return { text, place, because };
   };
   return world.once(`service ${namespace}/${name} ${from?.name} ${port}`, find, undefined);
+}
+
+/** The faults that make a node's rules lead to other pods than the Service's ready ones. */
+export function whyMisdirected(world: World, service: Service, host: ObservedHost): Finding[] {
+  const pods = podsBehind(world, service);
+  return present([
+    whyWrongPodsChosen(world, service, pods, host),
+    whyStaleEndpoints(world, service, pods),
+    isProxyCurrent(world, service, host) ? undefined : whyStaleRules(world, service, host),
+  ]);
+}
+
+/** A working kube-proxy is always a moment behind. What matters then is what it's behind on. */
+function whyRulesDiffer(world: World, route: Route, hosts: readonly ObservedHost[]): Finding[] {
+  const { port, service } = route;
+  const findings = hosts.map((host) => {
+    const stale = whyStaleRules(world, service, host);
+    if (!stale || !isProxyCurrent(world, service, host)) return stale;
+    const isEmpty = ruleOn(host, service, port)?.backends.length === 0;
+    const gap = isEmpty ? whyInGap(world, service) : whyBackendStopped(world, route, host);
+    return gap ?? stale;
+  });
+  return distinct(findings);
+}
+
+/** For a Service whose workload has lost the pods that served, and is replacing them. */
+export function whyInGap(world: World, service: Service): Finding | undefined {
+  const [workload, other] = world.sources.stored.owners().filter((one) => selects(service, one));
+  if (!service.spec.selector || !workload || other || whyNoController(world).length > 0)
+    return undefined;
+  const live = podsBehind(world, service).filter((pod) => !isTerminating(pod));
+  return whyBetweenPods(world, service, workload, live);
+}
+
+/** Whether a Service selects a pod, or a workload's pods. A ReplicaSet's count as its owner's. */
+function selects({ metadata, spec }: Service, object: KubeObject | undefined): boolean {
+  return (
+    object !== undefined &&
+    object.metadata.namespace === metadata.namespace &&
+    object.kind !== 'ReplicaSet' &&
+    Object.entries(spec.selector ?? {}).every(
+      ([key, value]) => templateOf(object)?.metadata?.labels?.[key] === value,
+    )
+  );
 }
 
 function whyWrongPodsChosen(
@@ -147,17 +201,12 @@ function whyWrongPodsChosen(
 }
 
 function whyNoEndpoints(world: World, service: Service, pods: readonly Pod[]): Finding[] {
-  const { selector = {} } = service.spec;
-  const isSelected = (object: KubeObject | undefined): boolean =>
-    object !== undefined &&
-    object.metadata.namespace === service.metadata.namespace &&
-    object.kind !== 'ReplicaSet' &&
-    Object.entries(selector).every(
-      ([key, value]) => templateOf(object)?.metadata?.labels?.[key] === value,
-    );
+  const isSelected = (object: KubeObject | undefined): boolean => selects(service, object);
   const live = pods.filter(({ metadata }) => !metadata.deletionTimestamp);
   const stale = whyStaleEndpoints(world, service, pods);
   if (stale) return [stale];
+  const gap = whyInGap(world, service);
+  if (gap) return [gap];
   if (live.length > 0) return whyPodsFail(world, live);
   const workloads = world.sources.stored.owners().filter(isSelected);
   const idle = present(
@@ -235,7 +284,7 @@ function whyStaleEndpoints(
   return because.length > 0 ? { text, refersBack: true, topic: 'controllers', because } : undefined;
 }
 
-function targetOf({ spec }: Service, port?: number): number | string | undefined {
+export function targetOf({ spec }: Service, port?: number): number | string | undefined {
   const found = spec.ports?.find(
     (one) => (one.protocol ?? 'TCP') === 'TCP' && one.port === (port ?? one.port),
   );
@@ -255,14 +304,6 @@ export function resolvePort(pod: Pod, targetPort: number | string | undefined): 
 
 export const sandboxOf = (world: World, { metadata, spec }: Pod) =>
   world.host(spec.nodeName)?.runningPods.find(({ podUid }) => podUid === metadata.uid);
-
-function isClosed(world: World, service: Service, pod: Pod, servicePort?: number): boolean {
-  const sandbox = sandboxOf(world, pod);
-  if (!sandbox || world.podState(pod).placeholders) return false;
-  const port = targetPortOf(service, pod, servicePort);
-  if (port === undefined) return targetOf(service, servicePort) !== undefined;
-  return !sandbox.netns.listeners.has(port) && !sandbox.netns.datagramSockets.has(port);
-}
 
 /** For a UDP or SCTP port that its pods don't serve. */
 function whyNoDatagrams(
@@ -305,69 +346,4 @@ function whyNoDatagrams(
     };
   }
   return undefined;
-}
-
-function whyPortClosed(
-  world: World,
-  service: Service,
-  pods: readonly Pod[],
-  servicePort?: number,
-): Finding | undefined {
-  const closed = pods.filter((pod) => isClosed(world, service, pod, servicePort));
-  const [pod] = closed;
-  if (!pod) return undefined;
-  const starved = whyPodLacksApi(world, pod, world.host(pod.spec.nodeName)!);
-  if (starved) return starved;
-  const port = targetPortOf(service, pod, servicePort) ?? targetOf(service, servicePort);
-  const all = closed.map(({ metadata }) => metadata.name!);
-  const names = formatList(all.length > 3 ? [...all.slice(0, 2), `${all.length - 2} more`] : all);
-  const problem =
-    typeof port === 'string' ? `no port is named \`${port}\`` : `nothing listens on port ${port}`;
-  const isStranger =
-    closed.length < pods.length &&
-    pods.every(
-      (one) =>
-        closed.includes(one) ||
-        sourceOf(world, one).metadata.uid !== sourceOf(world, pod).metadata.uid,
-    );
-  const { selector = {} } = service.spec;
-  const labels = `\`${stateOf(world, service).selector}\``;
-  const ignored = typeof port === 'number' ? whyConfigIgnored(world, pod, port) : undefined;
-  const candidates = isStranger
-    ? [
-        blameField(world, service, {
-          name: 'the selector',
-          shown: labels,
-          read: ({ spec }) => spec.selector,
-        }),
-        blamePodField(world, pod, {
-          name: `the label ${labels}`,
-          read: ({ metadata }) => Object.keys(selector).map((key) => metadata?.labels?.[key] ?? ''),
-        }),
-      ]
-    : [
-        blamePodField(world, pod, {
-          name: 'that image',
-          isSuspectOnly: true,
-          read: ({ spec }) => spec.containers.map(({ image }) => image),
-        }),
-        blameField(world, service, {
-          name: 'the target port',
-          shown: `${port}`,
-          read: (version) => targetOf(version, servicePort),
-        }),
-      ];
-  return {
-    text: `It ${isStranger ? 'also selects' : 'forwards to'} ${names}, where ${problem}.`,
-    refersBack: true,
-    mechanism:
-      `The Service ${service.metadata.name} leads ${closed.length < pods.length ? 'partly ' : ''}` +
-      `to ${closed.length > 1 ? 'pods' : 'a pod'} where ${problem}.`,
-    place: `Pod/${pod.metadata.name}`,
-    otherPlaces: all.slice(1).map((name) => `Pod/${name}`),
-    topic: 'services',
-    evidence: [`kubectl describe ${argumentsOf(service)}`, 'TargetPort'],
-    because: [ignored],
-    causes: ignored ? [] : [latestOf(candidates)],
-  };
 }
