@@ -205,7 +205,7 @@ function whyPaused(world: World, workload: Workload): Finding {
   };
 }
 
-function whyNotCreated(world: World, workload: Workload): Finding[] {
+export function whyNotCreated(world: World, workload: Workload): Finding[] {
   const { kind = '', metadata, spec } = workload;
   if (spec?.paused) return [whyPaused(world, workload)];
   const names = kind === 'Deployment' ? ['deployment', 'replicaset'] : [kind.toLowerCase()];

@@ -11,7 +11,7 @@ import type { Change } from '../recording/change-log.ts';
 import { capitalize } from '../statement.ts';
 import { causesOf } from '../working/inquiries.ts';
 import type { World } from '../world.ts';
-import { whyPodsFail } from './controllers.ts';
+import { whyNotCreated, whyPodsFail } from './controllers.ts';
 import { blameBoot } from './power.ts';
 import { isStarting } from './refusing-pods.ts';
 import { targetPortOf } from './services.ts';
@@ -139,13 +139,7 @@ export function whyBetweenPods(
 
   const address = (last.what.object as Pod).status!.podIP!;
   const by = classifyDeletion(world.changes, last, pods.find(address)!.startedUs);
-  if (by === 'scale-down') return undefined;
-  const late = live.filter((pod) => {
-    const port = targetPortOf(service, pod) ?? 0;
-    const refusal = pods.findRefusal(pod.status?.podIP ?? '', port);
-    return !isStarting(world, refusal) || pod.status?.containerStatuses?.some(hasFailed);
-  });
-  if (causesOf(whyPodsFail(world, late)).length > 0) return undefined;
+  if (by === 'scale-down' || isHeldUp(world, service, workload, live)) return undefined;
   const { advice, text } = describeGap(workload, by);
   return {
     text,
@@ -156,6 +150,28 @@ export function whyBetweenPods(
     because: distinct(together.map((deletion) => explainDeletion(world, deletion))),
   };
 }
+
+/** Whether the replacements need more than time. */
+function isHeldUp(
+  world: World,
+  service: Service,
+  workload: KubeObject,
+  live: readonly Pod[],
+): boolean {
+  const isMissing = live.length < replicasOf(workload);
+  if (isMissing && whyNotCreated(world, workload).some(isFault)) return true;
+  const late = live.filter((pod) => {
+    const port = targetPortOf(service, pod) ?? 0;
+    const refusal = world.changes.pods.findRefusal(pod.status?.podIP ?? '', port);
+    return !isStarting(world, refusal) || pod.status?.containerStatuses?.some(hasFailed);
+  });
+  const isUnplaced = late.some(({ status }) =>
+    status?.conditions?.some(({ reason }) => reason === 'Unschedulable'),
+  );
+  return isUnplaced || causesOf(whyPodsFail(world, late)).length > 0;
+}
+
+const isFault = ({ isExpected, recovery }: Finding): boolean => !isExpected && !recovery;
 
 type Status = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 
