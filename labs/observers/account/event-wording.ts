@@ -2,7 +2,7 @@
 import { formatCondition } from './components.ts';
 import type { BackendCause, EventFact, FactOf, Named, NamedWorkload } from './event-shape.ts';
 import { TO_READER, type Voice } from './voice.ts';
-import { formatHosts } from './wording.ts';
+import { formatCount, formatHosts } from './wording.ts';
 
 type Sentences = {
   readonly [Kind in EventFact['kind']]: (fact: FactOf<Kind>, voice: Voice) => string;
@@ -51,7 +51,7 @@ export const WORKLOAD_PROBLEMS: Readonly<Record<string, string>> = {
 
 const SENTENCES: Sentences = {
   calendar: ({ date: { day, month, year }, days }) =>
-    `The calendar jumped ${count(days, 'day')}, to ${day} ${MONTHS[month - 1]} ${year}`,
+    `The calendar jumped ${formatCount(days, 'day')}, to ${day} ${MONTHS[month - 1]} ${year}`,
   program: ({ name, status }, { Your }) => `${Your} ${name} is ${status}`,
   'rule-edit': ({ change, name }) => `The rule in ${name}.ts ${RULE_CHANGES[change]}`,
   power: ({ hosts, isOn }) => `${formatAll(hosts)} powered ${isOn ? 'on' : 'off'}`,
@@ -81,7 +81,7 @@ const SENTENCES: Sentences = {
   quorum: ({ available, change, members }) =>
     `etcd ${QUORUM_CHANGES[change]}: ${available} of ${members} members available` +
     (change === 'lost' ? ', so writes fail' : ''),
-  membership: ({ members }) => `etcd now has ${count(members, 'voting member')}`,
+  membership: ({ members }) => `etcd now has ${formatCount(members, 'voting member')}`,
   member: ({ host, isVoter }) =>
     isVoter
       ? `${host} was promoted to a voting etcd member`
@@ -133,9 +133,9 @@ const SENTENCES: Sentences = {
   'workload-problem': (fact) =>
     `${formatWorkload(fact)} ${WORKLOAD_PROBLEMS[fact.problem] ?? 'failed'}: ${fact.problem}`,
   'job-completed': (fact) =>
-    `${formatWorkload(fact)} completed: ${count(fact.succeeded, 'pod')} succeeded`,
+    `${formatWorkload(fact)} completed: ${formatCount(fact.succeeded, 'pod')} succeeded`,
   ready: (fact) =>
-    `${formatWorkload(fact)} has ${fact.ready} of ${count(fact.desired, 'pod')} ready`,
+    `${formatWorkload(fact)} has ${fact.ready} of ${formatCount(fact.desired, 'pod')} ready`,
   service: (fact) => `Service ${qualifiedName(fact)} ${formatServiceChange(fact)}`,
   rules: ({ drift, host, ...service }) => {
     const rules = `The rules for Service ${qualifiedName(service)} on ${host} are`;
@@ -206,10 +206,6 @@ export function formatAll(items: readonly string[]): string {
   return items[1] ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)}` : items.join();
 }
 
-function count(amount: number, noun: string): string {
-  return `${amount} ${noun}${amount === 1 ? '' : 's'}`;
-}
-
 function formatWorkload(workload: NamedWorkload): string {
   return `${workload.type} ${qualifiedName(workload)}`;
 }
@@ -257,7 +253,9 @@ function formatPodChange(fact: FactOf<'pod'>): string {
     case 'eviction-due': {
       const { node, seconds } = fact;
       const wait =
-        seconds < EXACT_SECONDS_MAX ? count(seconds, 'second') : `about ${seconds / 60} minutes`;
+        seconds < EXACT_SECONDS_MAX
+          ? formatCount(seconds, 'second')
+          : `about ${seconds / 60} minutes`;
       return `on ${node} will be evicted in ${wait}${fate}`;
     }
     case 'unschedulable':
@@ -282,7 +280,7 @@ function formatSpecChange(fact: FactOf<'workload'>): string {
     case 'gone':
       return 'is gone from the API';
     case 'scaled':
-      return `was scaled from ${fact.from} to ${count(fact.to, 'replica')}`;
+      return `was scaled from ${fact.from} to ${formatCount(fact.to, 'replica')}`;
     case 'rolling-out':
       return `is rolling out ReplicaSet ${fact.replicaSet}`;
     case 'rolling-back':
@@ -297,6 +295,6 @@ function formatServiceChange(fact: FactOf<'service'>): string {
     case 'gone':
       return 'is gone from the API';
     case 'endpoints':
-      return `has ${fact.ready === 0 ? 'no ready endpoints' : count(fact.ready, 'ready endpoint')}`;
+      return `has ${fact.ready === 0 ? 'no ready endpoints' : formatCount(fact.ready, 'ready endpoint')}`;
   }
 }

@@ -58,7 +58,7 @@ function transitionOf({ isElecting, level, obstacle }: ServiceHealth): Transitio
   return level === 'unknown' ? 'poor-path' : undefined;
 }
 
-export function isFailing(health: ServiceHealth | undefined): boolean {
+export function isFailing(health: Pick<ServiceHealth, 'level'> | undefined): boolean {
   return health?.level === 'partial' || health?.level === 'read-only' || health?.level === 'down';
 }
 

@@ -122,6 +122,10 @@ function formatCertificate(host: string, isEverywhere = false): string {
   return isEverywhere ? 'each API server’s certificate' : `the API server’s certificate on ${host}`;
 }
 
+export function formatCount(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+}
+
 export function formatHosts(hosts: readonly string[]): string {
   const shown = hosts.length > 3 ? [...hosts.slice(0, 2), `${hosts.length - 2} more`] : hosts;
   return shown.length > 1 ? `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}` : shown.join();

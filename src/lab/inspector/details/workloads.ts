@@ -5,11 +5,11 @@ import type {
   Scene,
   WorkloadState,
 } from '../../../../labs/host/protocol/protocol.ts';
+import { isBarePod } from '../../../../labs/observers/account/workloads.ts';
 import { customOwnerOf, workloadAppearance } from '../../../diagram/appearance/workloads.ts';
 import type { Target } from '../../../diagram/target.ts';
 import { findHost } from '../../../../labs/observers/account/components.ts';
 import { formatClock } from '../../../ui/format-clock.ts';
-import { isBarePod } from '../../narration/bare-pods.ts';
 import { kubectl, onHost } from '../actions/action.ts';
 import { nodeActions } from '../actions/host-actions.ts';
 import { podActions, workloadActions } from '../actions/workload-actions.ts';

@@ -1,10 +1,11 @@
 /* What the reader asked of the API. It outranks its own side effects. */
 import type { ActionState, PodState } from '../../../../labs/host/protocol/protocol.ts';
 import { qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
+import { podName } from '../../../../labs/observers/account/problem-wording/phrases.ts';
 import { formatList } from '../../../ui/format-list.ts';
 import { plural } from '../../../ui/plural.ts';
 import type { About } from './about.ts';
-import { findService, formatEndpoints, podName } from './phrases.ts';
+import { findService, formatEndpoints } from './phrases.ts';
 import { news, voiceOf, type Moment, type Sentence } from './sentence.ts';
 import { topicOfObject } from './topics.ts';
 

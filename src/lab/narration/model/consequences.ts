@@ -2,16 +2,26 @@
 import type { PodState } from '../../../../labs/host/protocol/protocol.ts';
 import { findComponent } from '../../../../labs/observers/account/components.ts';
 import { formatEvent, qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
+import type { Obstacle } from '../../../../labs/observers/account/obstacle-shape.ts';
+import {
+  isApiUp,
+  joinSentences,
+  nameHosts,
+  podName,
+} from '../../../../labs/observers/account/problem-wording/phrases.ts';
+import { listProblems } from '../../../../labs/observers/account/problems/index.ts';
+import type { Problem } from '../../../../labs/observers/account/problems/problem-shape.ts';
+import { isLive } from '../../../../labs/observers/account/workloads.ts';
 import { formatList } from '../../../ui/format-list.ts';
 import { plural } from '../../../ui/plural.ts';
 import type { About } from './about.ts';
 import { aboutAction, actionsOf, isAccepted } from './actions.ts';
 import { factsOf } from './events.ts';
+import { describeFault, isLeftover } from './faults.ts';
 import { lastChanges } from './last-change.ts';
-import { findNewerPods, formatHosts, formatStatus, isApiUp, isLive, podName } from './phrases.ts';
+import { findNewerPods, formatStatus } from './phrases.ts';
 import {
   isAside,
-  joinSentences,
   LAG_US,
   refine,
   voiceOf,
@@ -19,7 +29,6 @@ import {
   type Refinement,
   type Sentence,
 } from './sentence.ts';
-import { workloadFaults } from './workload-faults.ts';
 
 const RULES: readonly ((moment: Moment, found: Sentence) => Refinement)[] = [
   withoutApi,
@@ -32,6 +41,8 @@ const RULES: readonly ((moment: Moment, found: Sentence) => Refinement)[] = [
   afterOwnScheduler,
   afterOwnerDeletion,
 ];
+
+const OF_WORKLOADS: readonly Problem['kind'][] = ['stuck-pods', 'failed-workload', 'initializing'];
 
 export function addConsequence(
   moment: Moment,
@@ -86,7 +97,7 @@ function afterOwnerDeletion(moment: Moment, { tone }: Sentence): Refinement {
 }
 
 function withoutWebhook({ scene, sinceUs = 0 }: Moment, { about }: Sentence): Refinement {
-  if (about.kind !== 'api' || about.obstacle?.kind !== 'webhook') return undefined;
+  if (about.kind !== 'api' || about.api.obstacle?.kind !== 'webhook') return undefined;
   const { apiServers = [], workloads } = scene.cluster!;
   const failed = apiServers
     .flatMap(({ webhooks = [] }) => webhooks)
@@ -117,9 +128,22 @@ function withoutApiService({ scene }: Moment, { about }: Sentence): Refinement {
   return broken && { lead: `APIService ${broken.name} reports ${broken.reason}` };
 }
 
+/** For an app's outage that's explained by its obstacle, and not by another problem. */
+function obstacleOf(about: About): Obstacle['kind'] | undefined {
+  return about.kind === 'app' && !about.cause ? about.app.obstacle?.kind : undefined;
+}
+
+/** The news of this step, which an older outage mustn't hide. */
+function describeNewer(moment: Moment): Sentence | undefined {
+  const problem = listProblems(moment.scene).find(({ kind }) => OF_WORKLOADS.includes(kind));
+  if (problem) return describeFault(moment, problem);
+  const [change] = lastChanges(moment);
+  return change;
+}
+
 function withoutEndpoints(moment: Moment, { about }: Sentence): Refinement {
   const { scene, sinceUs = 0 } = moment;
-  if (about.kind !== 'app' || about.obstacle?.kind !== 'no-endpoints') return undefined;
+  if (obstacleOf(about) !== 'no-endpoints') return undefined;
   const { pods, services } = scene.cluster!;
   const service = services.find(({ name }) => name === scene.health?.app?.name);
   const unready = pods.find(
@@ -133,7 +157,7 @@ function withoutEndpoints(moment: Moment, { about }: Sentence): Refinement {
     !factsOf(moment, 'service').some(
       ({ name, namespace }) => name === service!.name && namespace === service!.namespace,
     );
-  const [newer] = isOld ? [...workloadFaults(moment), ...lastChanges(moment)] : [];
+  const newer = isOld && describeNewer(moment);
   if (newer) return { about: newer.about, lead: newer.lead, rest: newer.rest };
   const restarts = unready.restarts === 0 ? ', and wasn’t restarted' : '';
   return { rest: `Pod ${podName(unready)} is running but not ready${restarts}.` };
@@ -142,7 +166,7 @@ function withoutEndpoints(moment: Moment, { about }: Sentence): Refinement {
 function isAboutRules(about: About): boolean {
   if (about.kind === 'component')
     return about.name === 'kube-proxy' && about.condition !== 'starting';
-  const obstacle = about.kind === 'app' && about.obstacle?.kind;
+  const obstacle = obstacleOf(about);
   return obstacle === 'no-rules' || obstacle === 'stale-rule';
 }
 
@@ -164,13 +188,15 @@ function withStaleRules({ scene, sinceUs = 0 }: Moment, { about }: Sentence): Re
   };
 }
 
-function afterOutOfService(moment: Moment, { about, isLeftover }: Sentence): Refinement {
+function afterOutOfService(moment: Moment, { about }: Sentence): Refinement {
   const { nodes, pods } = moment.scene.cluster!;
   const node = nodes.find(({ taints }) => taints.some((one) => one.includes('/out-of-service')));
   const tainted = actionsOf(moment).find(
     (one) => one.kind === 'Node' && one.name === node?.name && isAccepted(one),
   );
-  if (!tainted || !isLeftover || about.kind === 'app') return undefined;
+  // A leftover's sentence may already lead with the new pod's placement.
+  const isOnlyLeftover = about.kind === 'placement' || isLeftover(moment, about);
+  if (!tainted || !isOnlyLeftover) return undefined;
   const pod = pods.find(
     (one) => one.owner?.kind === 'StatefulSet' && one.isReady && one.createdUs >= tainted.atUs,
   );
@@ -218,7 +244,7 @@ function afterOwnScheduler(moment: Moment, { about }: Sentence): Refinement {
   const shares = used.map(({ name }) => `${count(name)} on ${name}`);
   const owner = placed[0].owner!;
   const what = `${plural(placed.length, 'pod')} of ${owner.kind} ${owner.name}`;
-  const hosts = formatHosts(used.map(({ name }) => name));
+  const hosts = nameHosts(used.map(({ name }) => name));
   let rest = used[1] ? `That’s ${formatList(shares)}.` : '';
   if (skipped[0]) rest = `None went to ${skipped.join(' or ')}.`;
   if (tainted)

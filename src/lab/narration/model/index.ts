@@ -2,9 +2,9 @@
  * The sentence that says how a cluster is, and why. It's a pure function of one moment, so it's the
  * same after a reload and while looking back. The first of these that applies is the sentence:
  *
- *   1. an outage of the API, then of the application
- *   2. a fault that's still doing harm, then one that the cluster has survived
- *   3. the reader's last change in this step, which also outranks the restarts that it causes
+ *   1. the worst of the account's problems, unless it's minor
+ *   2. the reader's last change in this step, which also outranks the restarts that it causes
+ *   3. a minor problem
  *   4. what the reader last looked up, or else that all is well
  *
  * A sentence names the fact that it's about, which mechanisms.ts and consequences.ts read to refine
@@ -13,30 +13,37 @@
  * Aim at 105 characters, which is one line on a laptop. Never count down: it's also spoken.
  */
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
-import type { About } from './about.ts';
-import { apiServerFaults } from './api-servers.ts';
-import { componentFaults, formatSuccession, leaderFaults } from './component-faults.ts';
+import { identify, listProblems } from '../../../../labs/observers/account/problems/index.ts';
+import type { Problem } from '../../../../labs/observers/account/problems/problem-shape.ts';
+import { hasReplicas } from '../../../../labs/observers/account/workloads.ts';
+import { isProblem, type About } from './about.ts';
 import { addConsequence } from './consequences.ts';
-import { hostFaults, missingParts } from './host-faults.ts';
+import { withOtherHalf } from './endings.ts';
+import { describeFault, formatSuccession, isIntended, isLeftover } from './faults.ts';
 import { describeInspection, withLease } from './inspections.ts';
 import { describePlacement, lastChanges } from './last-change.ts';
 import { withMechanism } from './mechanisms.ts';
-import { nodeFaults } from './node-faults.ts';
 import { describeOperation, operationsOf } from './operations.ts';
-import { describeOutage, describeSymptoms, withOtherHalf } from './outages.ts';
 import { describeHealthy } from './overview.ts';
-import { hasReplicas } from './phrases.ts';
-import { ruleFaults } from './rule-faults.ts';
 import { formatSentence, isAside, isDrawn, type Moment, type Sentence } from './sentence.ts';
-import { describeEmptyService, orphanFaults, workloadFaults } from './workload-faults.ts';
+import { describeSymptoms } from './symptoms.ts';
 
 export { eventsBetween } from './events.ts';
 
 /** The sentences that may count a workload's pods. */
 const COUNTING: readonly About['kind'][] = [
-  ...(['app', 'node', 'workload', 'leaderless', 'symptoms'] as const),
-  ...(['event', 'hosts-back', 'component-back'] as const),
+  'app',
+  'node',
+  'failed-workload',
+  'short-workload',
+  'leaderless',
+  'symptoms',
+  'event',
+  'hosts-back',
+  'component-back',
 ];
+/** The sentences that name whichever pods happen to be there. */
+const NAMING: readonly About['kind'][] = ['stuck-pods', 'initializing', 'unready-pods', 'request'];
 
 export function describeCluster(moment: Moment): Sentence | undefined {
   const { disclosure = 'all', isSpoiler, scene } = moment;
@@ -59,45 +66,51 @@ function withGist({ cluster, health }: Scene, sentence: Sentence): Sentence {
     COUNTING.includes(about.kind) &&
     !(about.kind === 'event' && about.fact.kind === 'pod') &&
     cluster?.workloads.some((one) => hasReplicas(one) && one.ready < one.desired!);
-  if (!isCounting && about.kind !== 'pods' && about.kind !== 'request') return sentence;
-  const gist = JSON.stringify([about, tone, health?.api?.level, health?.app?.level]);
+  if (!isCounting && !NAMING.includes(about.kind)) return sentence;
+  const fact = isProblem(about) ? identify(about) : about;
+  const gist = JSON.stringify([fact, tone, health?.api?.level, health?.app?.level]);
   return { ...sentence, gist };
 }
 
 function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
-  const { scene } = moment;
-  const faults = [
-    ...missingParts(moment),
-    ...ruleFaults(scene),
-    ...leaderFaults(moment),
-    ...orphanFaults(moment),
-    ...nodeFaults(scene),
-    ...hostFaults(moment),
-    ...componentFaults(moment),
-    ...workloadFaults(moment),
-    ...apiServerFaults(moment),
-  ];
-  const outage = describeOutage(moment, faults);
+  const problems = listProblems(moment.scene).filter((problem) => !isIntended(moment, problem));
+  const pressing = problems.filter(({ impact }) => impact !== 'minor');
+
   const done = describeOperation(moment);
-  if (done && !outage && isSafe(done) && faults.every((one) => isSideEffect(moment, one)))
-    return {
-      ...withLease(moment, done),
-      tone: faults.some(({ tone }) => tone !== 'good') ? 'waiting' : 'good',
-    };
-  const harmful = outage ?? faults.find(({ isFailover, tone }) => tone !== 'good' && !isFailover);
-  const placed = !outage && harmful?.isLeftover && describePlacement(moment);
-  if (placed && isSafe(placed))
-    return { ...harmful, about: placed.about, lead: placed.lead, rest: `${harmful.lead}.` };
-  if (harmful) return harmful;
-  const survived = faults.find(({ tone }) => tone === 'good');
-  const failover = faults.find(({ isFailover }) => isFailover);
-  if (survived && failover && !isAside('Lease', moment.untaught))
-    return { ...survived, rest: formatFailover(moment, survived, failover), tone: 'waiting' };
-  const fault = survived ?? failover;
-  if (fault) return fault;
+  if (done && isSafe(done) && pressing.every((problem) => isSideEffect(moment, problem))) {
+    const isSettled = pressing.every(({ impact }) => impact === 'survived');
+    return { ...withLease(moment, done), tone: isSettled ? 'good' : 'waiting' };
+  }
+  if (pressing.length > 0) return describeWorst(moment, pressing, isSafe);
+
   for (const change of lastChanges(moment)) if (isSafe(change)) return withLease(moment, change);
-  const state = describeEmptyService(scene) ?? describeHealthy(moment);
-  return (state.isIdle && describeInspection(moment)) || state;
+  if (problems[0]) return describeFault(moment, problems[0]);
+  return describeInspection(moment) ?? describeHealthy(moment);
+}
+
+function describeWorst(
+  moment: Moment,
+  problems: readonly Problem[],
+  isSafe: (one: Sentence) => boolean,
+): Sentence {
+  const failover = problems.find((problem) => isFailover(moment, problem));
+  const worst = problems.find((problem) => !isFailover(moment, problem)) ?? failover!;
+  const sentence = describeFault(moment, worst);
+
+  const placed = isLeftover(moment, worst) && describePlacement(moment);
+  if (placed && isSafe(placed))
+    return { ...sentence, about: placed.about, lead: placed.lead, rest: `${sentence.lead}.` };
+  if (worst.impact !== 'survived' || !failover || isAside('Lease', moment.untaught))
+    return sentence;
+  const rest = formatFailover(moment, sentence, describeFault(moment, failover));
+  return { ...sentence, rest, tone: 'waiting' };
+}
+
+/** A pod that waits a few seconds for a component that isn't drawn is no headline either. */
+function isFailover(moment: Moment, problem: Problem): boolean {
+  if (problem.kind !== 'leaderless') return false;
+  const { impact, isTakingOver, name, replicas } = problem;
+  return impact === 'failover' || (isTakingOver && replicas > 1 && !isDrawn(moment, name));
 }
 
 /** What follows the lead of a fault that the cluster has survived, while a Lease changes hands. */
@@ -112,8 +125,10 @@ function formatFailover(moment: Moment, survived: Sentence, failover: Sentence):
 }
 
 /** A failover, a component that's starting, or CoreDNS waiting for a new cluster's first node. */
-function isSideEffect(moment: Moment, { isFailover, place, tone, victims }: Sentence): boolean {
-  if (isFailover || (tone === 'good' && !place)) return true;
-  const isDns = !place && victims?.[0] && victims.every((name) => name === 'coredns');
-  return Boolean(isDns) && operationsOf(moment, 'init').length > 0;
+function isSideEffect(moment: Moment, problem: Problem): boolean {
+  if (isFailover(moment, problem)) return true;
+  if (problem.kind === 'component') return problem.status === 'starting';
+  const { impact, place, victims = [] } = problem;
+  const isDns = victims.length > 0 && victims.every((name) => name === 'coredns');
+  return impact === 'harmful' && isDns && !place && operationsOf(moment, 'init').length > 0;
 }

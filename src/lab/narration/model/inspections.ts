@@ -5,11 +5,14 @@ import {
   findComponent,
   findHost,
 } from '../../../../labs/observers/account/components.ts';
+import {
+  formatMembers,
+  nameHosts,
+} from '../../../../labs/observers/account/problem-wording/phrases.ts';
 import { formatList } from '../../../ui/format-list.ts';
 import { plural } from '../../../ui/plural.ts';
 import { factsOf } from './events.ts';
 import { describeOperation, type Wordings, type Words } from './operations.ts';
-import { formatHosts, formatMembers } from './phrases.ts';
 import type { Moment, Sentence } from './sentence.ts';
 
 const AUTHORITY_USES: Readonly<Record<string, string>> = {
@@ -68,7 +71,7 @@ function formatRunning(scene: Scene, name: string, role?: string): string {
   const found = componentsOf(scene).filter(
     (one) => one.name === name && one.status === 'running' && (!role || one.role === role),
   );
-  return found[0] ? formatHosts(found.map(({ host }) => host)) : '';
+  return found[0] ? nameHosts(found.map(({ host }) => host)) : '';
 }
 
 function describeTopology({ scene, untaught }: Moment): Words {

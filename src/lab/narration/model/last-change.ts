@@ -12,38 +12,30 @@ import type {
 import { componentsOf, findLeader } from '../../../../labs/observers/account/components.ts';
 import type { EventFact, FactOf } from '../../../../labs/observers/account/event-shape.ts';
 import { formatEvent, qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
+import {
+  componentName,
+  formatAppReplicas,
+  formatMembers,
+  formatReplicas,
+  hostsAre,
+  joinSentences,
+  nameHosts,
+  podName,
+} from '../../../../labs/observers/account/problem-wording/phrases.ts';
+import {
+  appWorkload,
+  hasReplicas,
+  isLive,
+  replicasOf,
+} from '../../../../labs/observers/account/workloads.ts';
 import { plural } from '../../../ui/plural.ts';
 import { actionsOf, describeAction, describeLogRequest } from './actions.ts';
 import { factsOf } from './events.ts';
 import { describeLookup } from './lookups.ts';
 import { formatOverview } from './overview.ts';
-import {
-  appWorkload,
-  componentName,
-  findNewerPods,
-  findService,
-  findWorkload,
-  formatAppReplicas,
-  formatEndpoints,
-  formatHosts,
-  formatMembers,
-  formatReplicas,
-  hasReplicas,
-  hostsAre,
-  isLive,
-  podName,
-  replicasOf,
-} from './phrases.ts';
+import { findNewerPods, findService, findWorkload, formatEndpoints } from './phrases.ts';
 import { describePod } from './pod-changes.ts';
-import {
-  isAside,
-  joinSentences,
-  LAG_US,
-  news,
-  type Moment,
-  type Sentence,
-  type TimedEvent,
-} from './sentence.ts';
+import { isAside, LAG_US, news, type Moment, type Sentence, type TimedEvent } from './sentence.ts';
 import { topicOfEvent, topicOfObject } from './topics.ts';
 import { describeWorkload } from './workload-changes.ts';
 
@@ -155,7 +147,7 @@ function describeStopped(moment: Moment): Sentence | undefined {
   // A host that came back is the better lead: see mechanisms.ts.
   if (!back[0] || factsOf(moment, 'power')[0]) return undefined;
   const hosts = [...new Set(back.map(({ host }) => host))];
-  const kubelets = `The kubelet${hosts[1] ? 's' : ''} on ${formatHosts(hosts)}`;
+  const kubelets = `The kubelet${hosts[1] ? 's' : ''} on ${nameHosts(hosts)}`;
   return news(
     { kind: 'event', fact: back[0] },
     `${kubelets} reconnected, and stopped the evicted pods`,
@@ -206,7 +198,7 @@ function describeChange(moment: Moment, { atUs, fact }: TimedEvent): Sentence | 
     case 'taint': {
       const joined = factsOf(moment, 'node').filter(({ change }) => change === 'registered');
       if (!joined[0] || !fact.isAdded || !fact.taint.startsWith('node-role')) break;
-      const lead = `${formatHosts(joined.map(({ host }) => host))} joined the cluster`;
+      const lead = `${nameHosts(joined.map(({ host }) => host))} joined the cluster`;
       return { ...report(fact, formatOverview(moment)), lead };
     }
     case 'workload':
@@ -333,7 +325,7 @@ export function describePlacement(moment: Moment): Sentence | undefined {
     return undefined;
   const pods = replicasOf(scene, workload);
   if (findNewerPods(scene, pods)[0]) return undefined;
-  const nodes = formatHosts(pods.map(({ node }) => node));
+  const nodes = nameHosts(pods.map(({ node }) => node));
   const replicas = formatReplicas(scene, workload);
   const lead = `${workload.kind} ${qualifiedName(workload)} has ${replicas} on ${nodes}`;
   return news({ kind: 'placement' }, lead);

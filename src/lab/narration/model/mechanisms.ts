@@ -6,11 +6,17 @@ import {
   findComponent,
   findHost,
 } from '../../../../labs/observers/account/components.ts';
+import { isEdited } from '../../../../labs/observers/account/edited-rules.ts';
+import {
+  formatMembers,
+  isApiUp,
+  nameHosts,
+} from '../../../../labs/observers/account/problem-wording/phrases.ts';
 import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
 import type { About } from './about.ts';
 import { changesTo, factsOf } from './events.ts';
 import { formatOperated, operationsOf } from './operations.ts';
-import { findSuccessor, formatHosts, formatMembers, isApiUp, isEdited } from './phrases.ts';
+import { findSuccessor, isApiBack } from './phrases.ts';
 import { isUntaught, refine, type Moment, type Refinement, type Sentence } from './sentence.ts';
 
 const RULES: readonly ((moment: Moment, sentence: Sentence) => Refinement)[] = [
@@ -54,8 +60,8 @@ function afterRestore(moment: Moment, { about }: Sentence): Refinement {
   const { available, hasQuorum } = quorumOf(scene);
   if (hosts && available === 0 && isApiDown(scene, about))
     return { lead: `The API is down while etcd is restored from a snapshot on ${hosts}` };
-  const fault = about.kind === 'node' ? about.cause : about.kind === 'component' && about;
-  const isSplit = fault && fault.condition === 'other cluster';
+  const fault = about.kind === 'node' ? about.cause : about;
+  const isSplit = fault?.kind === 'component' && fault.condition === 'other cluster';
   if (hosts === restore.host && hasQuorum && available > 1 && isSplit)
     return {
       lead: `Only ${hosts} was restored, so its etcd is a separate cluster`,
@@ -86,7 +92,8 @@ function afterManifestChange(moment: Moment, { about }: Sentence): Refinement {
 
 function behindOutage(moment: Moment, { about }: Sentence): Refinement {
   if (about.kind !== 'api' && about.kind !== 'quorum') return undefined;
-  const [{ scene }, { obstacle }] = [moment, about];
+  const { scene } = moment;
+  const obstacle = about.kind === 'api' ? about.api.obstacle : undefined;
   const { available, hasQuorum, members } = quorumOf(scene);
   const isExpired = obstacle?.kind === 'client-certificate' && obstacle.problem === 'expired';
   if (isExpired && formatOperated(moment, 'renew'))
@@ -115,10 +122,11 @@ function behindBalancer({ scene }: Moment, { about }: Sentence): Refinement {
 }
 
 /** The controller manager reads its kubeconfig only at startup. */
-function afterRenewal({ scene }: Moment, { about, victims }: Sentence): Refinement {
+function afterRenewal({ scene }: Moment, { about }: Sentence): Refinement {
   const name = 'kube-controller-manager';
-  if (about.kind !== 'leaderless' || about.name !== name || about.replicas === 1 || !victims)
-    return undefined;
+  if (about.kind !== 'leaderless' || about.name !== name || about.replicas === 1) return undefined;
+  const { victims } = about;
+  if (!victims) return undefined;
   return componentsOf(scene).every((one) => one.name !== name || one.problem === 'cert expired')
     ? { rest: `Each still uses its expired certificate, so ${victims[0]} is missing a pod.` }
     : undefined;
@@ -128,7 +136,7 @@ function afterRenewal({ scene }: Moment, { about, victims }: Sentence): Refineme
 function besideServer(moment: Moment, { about, tone }: Sentence): Refinement {
   const [{ scene }, name] = [moment, 'kube-apiserver' as const];
   if (tone === 'bad' || !isApiUp(scene)) return undefined;
-  if (about.kind === 'node' && about.cause?.name === name) {
+  if (about.kind === 'node' && about.cause?.kind === 'component' && about.cause.name === name) {
     const backend = factsOf(moment, 'backend').findLast(({ host }) => host === about.host);
     return backend?.isUp === false
       ? { rest: 'The load balancer avoids it, but the node’s kubelet calls it directly.' }
@@ -159,7 +167,7 @@ function besideMember(moment: Moment, { about }: Sentence): Refinement {
   const servers = componentsOf(scene).filter(({ name }) => name === 'kube-apiserver');
   if (!servers[1] || !areServersWell(scene)) return undefined;
   const { available, members } = quorumOf(scene);
-  if (about.kind === 'power' && about.api === 'works')
+  if (about.kind === 'power' && isApiUp(scene) && !isApiBack(moment))
     return available < members && findHost(scene, about.hosts[0])?.role === 'etcd'
       ? { rest: `${formatMembers(scene)}. Every API server uses the ones left.` }
       : undefined;
@@ -192,7 +200,7 @@ function afterReconnecting(moment: Moment, { about }: Sentence): Refinement {
     .filter(({ atUs }) => atUs >= (onUs ?? Infinity))
     .map(({ host }) => host);
   return nodes[0]
-    ? { rest: `On ${formatHosts(nodes)}, the kubelet reconnected and stopped the evicted pods.` }
+    ? { rest: `On ${nameHosts(nodes)}, the kubelet reconnected and stopped the evicted pods.` }
     : undefined;
 }
 

@@ -4,11 +4,15 @@ import type { Operation, OperationKind } from '../../../../labs/host/protocol/pr
 import { componentsOf, findComponent } from '../../../../labs/observers/account/components.ts';
 import type { EventFact } from '../../../../labs/observers/account/event-shape.ts';
 import { formatEvent } from '../../../../labs/observers/account/event-wording.ts';
+import {
+  formatMembers,
+  formatVersions,
+  isApiUp,
+  nameHosts,
+} from '../../../../labs/observers/account/problem-wording/phrases.ts';
 import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
 import { plural } from '../../../ui/plural.ts';
-import { formatVersions } from './api-servers.ts';
 import { factsOf } from './events.ts';
-import { formatHosts, formatMembers, isApiUp } from './phrases.ts';
 import {
   isUntaught,
   news,
@@ -65,7 +69,7 @@ const WORDINGS: Wordings = {
       ({ name, status }) => name !== detail || status === 'running',
     );
     return [
-      `The ${detail} manifest changed on ${formatHosts(alike.map(({ host }) => host))}`,
+      `The ${detail} manifest changed on ${nameHosts(alike.map(({ host }) => host))}`,
       `The kubelet started a new pod from it${isUp ? ', which is running' : ''}.`,
     ];
   },
@@ -90,7 +94,7 @@ export function operationsOf(
 /** The hosts on which they ran, or nothing. */
 export function formatOperated(moment: Moment, ...kinds: OperationKind[]): string {
   const hosts = operationsOf(moment, ...kinds).map(({ host }) => host);
-  return hosts[0] ? formatHosts(hosts) : '';
+  return hosts[0] ? nameHosts(hosts) : '';
 }
 
 /** The latest one, unless the reader has since changed something else. */
@@ -173,7 +177,7 @@ function describeInit(moment: Moment, { host }: Operation): Words {
   return external[0]
     ? [
         `kubeadm set up ${host} with no etcd of its own`,
-        `Its API server calls ${formatHosts(external.map(({ to }) => to.host))}, with the certificates ${voiceOf(moment).you} supplied.`,
+        `Its API server calls ${nameHosts(external.map(({ to }) => to.host))}, with the certificates ${voiceOf(moment).you} supplied.`,
       ]
     : [
         `kubeadm wrote certificates and manifests on ${host}`,
@@ -189,10 +193,10 @@ function describeJoin(moment: Moment): Words {
   );
   if (!planes[0])
     return [
-      `${formatHosts(hosts)} joined the cluster`,
+      `${nameHosts(hosts)} joined the cluster`,
       'The kubelet used a bootstrap token to get its own client certificate.',
     ];
-  const lead = `${formatHosts(planes)} joined the control plane`;
+  const lead = `${nameHosts(planes)} joined the control plane`;
   if (!members[0]) return [`${lead}, and added no etcd member`, `${formatMembers(scene)}.`];
   const etcd = quorumOf(scene);
   const spare = etcd.available - etcd.needed;
@@ -210,7 +214,7 @@ function describeUpgrade({ scene }: Moment, { host }: Operation): Words {
   const done = servers.filter((one) => one.version === version);
   if (!version) return [`kubeadm upgraded the control plane on ${host}`, ''];
   if (done.length < servers.length) {
-    const hosts = formatHosts(done.map((one) => one.host));
+    const hosts = nameHosts(done.map((one) => one.host));
     const app = scene.health?.app?.level === 'up' ? ', and the app still serves' : '';
     return [
       `kubeadm upgraded the control plane on ${hosts} to ${version}`,

@@ -1,18 +1,12 @@
 /* What to say when nothing has happened, and after news that has no details of its own. */
 import { componentsOf } from '../../../../labs/observers/account/components.ts';
-import { qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
-import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
-import { plural } from '../../../ui/plural.ts';
-import { formatVersions } from './api-servers.ts';
-import { describeAppOutage } from './outages.ts';
 import {
   formatAppReplicas,
   formatMembers,
-  formatPods,
-  hasReplicas,
+  formatVersions,
   isApiUp,
-  isLive,
-} from './phrases.ts';
+} from '../../../../labs/observers/account/problem-wording/phrases.ts';
+import { quorumOf } from '../../../../labs/observers/account/quorum.ts';
 import { isDrawn, news, type Moment, type Sentence } from './sentence.ts';
 
 export function formatOverview(moment: Moment): string {
@@ -35,28 +29,9 @@ function formatLeader({ isOpening, scene }: Moment): string | undefined {
     : undefined;
 }
 
-/** Pods that aren't ready may only be starting, but until they are, the cluster isn't "healthy". */
+/** For a cluster that has no problem. */
 export function describeHealthy(moment: Moment): Sentence {
   const { scene } = moment;
-  const { pods = [], workloads = [] } = scene.cluster ?? {};
-  const short = workloads.find((one) => hasReplicas(one) && one.ready < one.desired!);
-  const unready = pods.filter((pod) => isLive(pod) && !pod.isReady && !pod.owner);
-  const waiting = { rest: '', tone: 'waiting' } as const;
-  if (short) {
-    const desired = plural(short.desired!, 'pod');
-    const lead = `${short.kind} ${qualifiedName(short)} has ${short.ready} of ${desired} ready`;
-    const about = { kind: 'workload', namespace: short.namespace, name: short.name } as const;
-    return { ...waiting, about, lead };
-  }
-  if (unready[0])
-    return {
-      ...waiting,
-      about: { kind: 'pods', problem: 'unready' },
-      lead: `${formatPods(unready, 'isn’t', 'aren’t')} ready`,
-    };
-  // The API may list a pod as ready that isn't running, even if no Service routes to it.
-  const outage = describeAppOutage(scene, []);
-  if (outage) return outage;
   const { health } = scene;
   const isKnown = !health || (isApiUp(scene) && health.app?.level !== 'unknown');
   return {

@@ -6,13 +6,13 @@ import {
   formatPodGroup,
   qualifiedName,
 } from '../../../../labs/observers/account/event-wording.ts';
+import { nameHosts, podName } from '../../../../labs/observers/account/problem-wording/phrases.ts';
+import { isLive } from '../../../../labs/observers/account/workloads.ts';
 import { formatList } from '../../../ui/format-list.ts';
 import type { About } from './about.ts';
 import { actionsOf, isAccepted, isUpdate } from './actions.ts';
-import { formatAdmission } from './api-servers.ts';
 import { changesTo, factsOf } from './events.ts';
 import { operationsOf } from './operations.ts';
-import { formatHosts, isLive, podName } from './phrases.ts';
 import { isAside, LAG_US, news, voiceOf, type Moment, type Sentence } from './sentence.ts';
 
 /** How long a kubelet can take to catch up with an API server that has just started. */
@@ -159,7 +159,7 @@ function describeReplacement(deleted: string, added: readonly PodState[]): Sente
   const kind = first.replicaSet ? 'ReplicaSet' : first.owner?.kind;
   const what = isOne ? podName(first) : `${added.length} more`;
   const created = `The ${kind} controller created ${what}.`;
-  const nodes = formatHosts(added.map(({ node }) => node));
+  const nodes = nameHosts(added.map(({ node }) => node));
   const they = isOne ? 'It’s' : 'They’re';
   if (added.every(({ isReady }) => isReady))
     return news(REPLACEMENT, `${deleted} replaced`, `${created} ${they} now running on ${nodes}.`);
@@ -170,4 +170,18 @@ function describeReplacement(deleted: string, added: readonly PodState[]): Sente
     rest,
     tone: first.rejections ? 'bad' : 'waiting',
   };
+}
+
+/** What the webhooks did to a pod that was created in this period, if they did anything. */
+function formatAdmission({ cluster }: Scene, fromUs: number, untilUs: number): string {
+  const calls = (cluster?.apiServers ?? [])
+    .flatMap(({ webhooks = [] }) => webhooks)
+    .filter(({ lastRequest }) => lastRequest?.startsWith('CREATE pods'))
+    .filter(({ lastCallUs = 0 }) => lastCallUs >= fromUs && lastCallUs <= untilUs);
+  const skipped = calls.findLast(
+    ({ lastOutcome, lastPolicy }) => lastOutcome === 'failed' && lastPolicy === 'Ignore',
+  );
+  if (skipped) return `Webhook ${skipped.name} failed, and was ignored.`;
+  const patched = calls.find(({ lastOutcome }) => lastOutcome === 'patched');
+  return patched ? `Webhook ${patched.name} changed it before it was validated.` : '';
 }

@@ -1,32 +1,22 @@
 import type { ClusterEvent } from '../../../../labs/host/protocol/history.ts';
-import type { ComponentName, Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
+import type { Scene, WhyQuery } from '../../../../labs/host/protocol/protocol.ts';
+import {
+  joinSentences,
+  type Words,
+} from '../../../../labs/observers/account/problem-wording/phrases.ts';
+import type { Place } from '../../../../labs/observers/account/problems/problem-shape.ts';
 import { TO_READER, type Voice } from '../../../../labs/observers/account/voice.ts';
 import type { Term } from '../../essentials/terms.ts';
 import type { About } from './about.ts';
 
-export interface Sentence {
+export interface Sentence extends Words {
   readonly about: About;
-  /** The part in bold, without its period. */
-  readonly lead: string;
-  readonly rest: string;
-  /** The lead as it reads after a colon, if it can explain an app's outage there. */
-  readonly clause?: string | undefined;
   /** Set if its words count pods that are still starting. It stays the same while they do. */
   readonly gist?: string;
-  /** 'good' includes a fault that the cluster has survived. */
-  readonly tone: 'good' | 'waiting' | 'bad';
   /** The host or the component that's lost or broken. */
-  readonly place?: { readonly host: string; readonly name?: ComponentName };
+  readonly place?: Place | undefined;
   /** What _Why?_ explains beside it, if not the cluster and its most important fault. */
   readonly topic?: { readonly name: string; readonly query: WhyQuery } | undefined;
-  /** The workloads and bare pods that are short of running pods because of this. */
-  readonly victims?: readonly string[];
-  /** The fault harms no running pod, but keeps a lost one from being replaced. */
-  readonly onlyBlocksRecovery?: boolean;
-  /** Set for a failover that harms nothing yet, so the fault behind it is the better lead. */
-  readonly isFailover?: boolean;
-  /** Set for a fault that's older than the step and harms only its own pods. */
-  readonly isLeftover?: boolean;
   /** Set if there's nothing to report. */
   readonly isIdle?: boolean;
 }
@@ -75,10 +65,6 @@ export function refine(sentence: Sentence, change: NonNullable<Refinement>): Sen
 
 export function formatSentence({ lead, rest }: Sentence): string {
   return joinSentences(`${lead}.`, rest);
-}
-
-export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
-  return sentences.filter(Boolean).join(' ');
 }
 
 /** Whether any of these texts has a term that the reader hasn't met. */

@@ -2,9 +2,10 @@
 import type { WorkloadState } from '../../../../labs/host/protocol/protocol.ts';
 import type { FactOf } from '../../../../labs/observers/account/event-shape.ts';
 import { formatEvent, qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
+import { formatReplicas } from '../../../../labs/observers/account/problem-wording/phrases.ts';
+import { replicasOf } from '../../../../labs/observers/account/workloads.ts';
 import { plural } from '../../../ui/plural.ts';
 import { actionsOf, formatExcluded, isAccepted, isUpdate } from './actions.ts';
-import { formatReplicas, replicasOf } from './phrases.ts';
 import { LAG_US, news, voiceOf, type Moment, type Sentence } from './sentence.ts';
 
 type Words = readonly [lead: string, rest: string];

@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import type { Health } from '../../../../labs/host/protocol/history.ts';
 import type { ComponentState, Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { describeProblem } from '../../../../labs/observers/account/problem-wording/index.ts';
+import { findProblem } from '../../../../labs/observers/account/problems/index.ts';
 import { followEvents } from '../../../../labs/observers/history/events/index.ts';
 import { stackedTopology } from '../../../../labs/topology/spec.ts';
 import { componentAppearance } from '../../../../src/diagram/appearance/components.ts';
@@ -10,7 +12,6 @@ import { viewHost } from '../../../../src/diagram/ring/ring-state.ts';
 import { sceneAfter, sceneAtStart } from '../../../../src/figures/scenes/scenes.ts';
 import { componentDetails } from '../../../../src/lab/inspector/details/component.ts';
 import { describeCluster } from '../../../../src/lab/narration/model/index.ts';
-import { nodeFaults } from '../../../../src/lab/narration/model/node-faults.ts';
 import { fakeScene } from '../../diagram/fake-scene.ts';
 import { say } from './say.ts';
 import { eventAt } from './timed-event.ts';
@@ -190,6 +191,7 @@ test('a dead node isn’t said to time out while no controller manager is active
     ({ name }) => name !== 'kube-controller-manager',
   );
   const unwatched = { ...scene, cluster: { ...scene.cluster!, components } };
-  expect([...nodeFaults(scene)][0]!.rest).toMatch(/until its heartbeat times out/);
-  expect([...nodeFaults(unwatched)][0]!.rest).toMatch(/no controller manager is active/);
+  const restOf = (one: Scene): string => describeProblem(one, findProblem(one, 'node')!).rest;
+  expect(restOf(scene)).toMatch(/until its heartbeat times out/);
+  expect(restOf(unwatched)).toMatch(/no controller manager is active/);
 });

@@ -13,7 +13,12 @@ const well: Sentence = {
   tone: 'good',
   isIdle: true,
 };
-const down: Sentence = { about: { kind: 'api' }, lead: 'The API is down', rest: '', tone: 'bad' };
+const down: Sentence = {
+  about: { kind: 'api', impact: 'outage', api: { level: 'down' } },
+  lead: 'The API is down',
+  rest: '',
+  tone: 'bad',
+};
 let heard: string[];
 let speech: SentenceSpeech;
 

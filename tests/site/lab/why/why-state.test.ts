@@ -122,7 +122,7 @@ test('the newest of the selection, a failed command and the sentence wins', () =
   const { why } = session;
   const asked = (lead: string, host = 'etcd-2'): string => {
     why.handleSentence(lead);
-    const about = { kind: 'power', hosts: [host] } as const;
+    const about = { kind: 'power', impact: 'survived', hosts: [host] } as const;
     const sentence = { about, lead, rest: '', tone: 'bad', place: { host } } as const;
     return chooseTopic(session, sentence).query.subject;
   };
