@@ -139,6 +139,16 @@ test('a check ignores the reader’s kubeconfig, survives Ctrl-C, and replays', 
   expect(again.run.status).toEqual(run.status);
 });
 
+test('the debrief lists a command when it was entered, before its effects', async () => {
+  const attempt = await open();
+  const line = `${FIX}; sleep 90`;
+  const enteredUs = attempt.session.nowUs;
+  attempt.apply([line]);
+  const [command, effect] = attempt.run.timeline.slice(-2);
+  expect([command!.text, effect!.text]).toEqual([line, 'Customer requests succeed again.']);
+  expect(command!.atUs - enteredUs).toBeLessThan(1_000_000);
+});
+
 test('a slow device gets progress reports throughout the setup, then gets the brief', async () => {
   const types: string[] = [];
   let nowMs = 0;

@@ -16,6 +16,8 @@ export interface TraceEvent {
   readonly arrivesAtUs?: number;
   /** The exit status (`$?`), for 'command' events. */
   readonly code?: number;
+  /** When the line was entered, for 'command' events, which come when it has ended. */
+  readonly startedAtUs?: number;
 }
 
 /** How many of the latest events are kept. */

@@ -210,13 +210,13 @@ export class IncidentRun {
     return this.timeline.length >= TIMELINE_ENTRIES_MAX;
   }
 
-  #noteCommand({ atUs, code = 0, from: host, kind, what: text }: TraceEvent): void {
+  #noteCommand({ atUs, code = 0, from: host, kind, startedAtUs, what: text }: TraceEvent): void {
     if (kind !== 'command' || this.#isFull || text.trim() === 'incident check') return;
     // Leave out an interactive `ssh HOST`. It would be listed after the commands that were typed in
     // that session, and those entries already name the host.
     const previous = this.timeline.findLast((entry) => entry.kind === 'command');
     if (/^ssh (\S+@)?(\S+)$/.exec(text.trim())?.[2] === (previous?.host ?? '')) return;
-    this.#note({ atUs, kind: 'command', text, host, exitCode: code });
+    this.#note({ atUs: startedAtUs!, endUs: atUs, kind: 'command', text, host, exitCode: code });
   }
 
   #noteVerdict({ state }: CheckState): void {
@@ -241,7 +241,7 @@ export class IncidentRun {
     };
   }
 
-  /** A recovery is known only some time after it happened, so entries can arrive out of order. */
+  /** A command or a recovery is noted some time after it began, so entries arrive out of order. */
   #note(entry: TimelineEntry): void {
     if (this.#resolvedUs !== undefined) return;
     this.timeline = [...this.timeline, entry].toSorted((a, b) => a.atUs - b.atUs);

@@ -64,6 +64,8 @@ export interface TimelineEntry {
   readonly label?: string;
   readonly host?: string;
   readonly exitCode?: number;
+  /** For a command, whose `atUs` is when it was entered. */
+  readonly endUs?: number;
 }
 
 /** What went wrong between the page and the passed check. */

@@ -57,8 +57,9 @@ export function* runInteractive(shell: Shell, terminal: Terminal): Task<number> 
     if (text.trim() === '') continue;
     process.cpuPool.resetIfIdle();
     process.meter();
+    const startedAtUs = process.nowUs;
     const exit = yield* runLine(shell, text, interrupted);
-    if (command.kind === 'line') traceLine(shell, text);
+    if (command.kind === 'line') traceLine(shell, text, startedAtUs);
     if (exit !== undefined) return exit;
   }
 }
@@ -163,7 +164,7 @@ function* runGuarded(shell: Shell, text: string): Task<number | undefined> {
   return undefined;
 }
 
-function traceLine(shell: Shell, text: string): void {
+function traceLine(shell: Shell, text: string, startedAtUs: number): void {
   const { machine, process, status } = shell;
   process.kernel.trace.add({
     atUs: process.nowUs,
@@ -171,5 +172,6 @@ function traceLine(shell: Shell, text: string): void {
     from: machine.name,
     what: text.replace(/\n$/, ''),
     code: status,
+    startedAtUs,
   });
 }

@@ -50,8 +50,9 @@ export function recordOutcome(check: string, id: string, seen: Observation, nowM
 function commandsOf(timeline: readonly TimelineEntry[], elapsedMs: number): Command[] {
   return timeline
     .filter(({ kind }) => kind === 'command')
-    .map(({ atUs, exitCode = 0, host = '', text }) => ({
-      atUs,
+    .map(({ atUs, endUs = atUs, exitCode = 0, host = '', text }) => ({
+      // Stored checks know a command by the time that it ended.
+      atUs: endUs,
       elapsedMs,
       host,
       text:

@@ -57,6 +57,13 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
+test('a stored command is known by when it ended, as in earlier releases', () => {
+  observe('a', 1, ['sleep 1']);
+  const timeline = [{ atUs: -1, endUs: 0, kind: 'command', text: 'sleep 1' } as const];
+  observe('a', 2, [], { timeline, previous: undefined });
+  expect(runAt(2).outcomes[0]!.commands.map(({ isUndone }) => isUndone)).toEqual([undefined]);
+});
+
 test('a link names the same attempts after a mail app has handled it', () => {
   const made = makeCheck(incidents);
   for (const text of [made, `${made}).`, made.replace(',', ',\r\n '), made.toUpperCase()]) {
