@@ -11,10 +11,15 @@ import { blameContainer, type Container, type Status } from './containers.ts';
 import { whyPodLacksApi } from './pod-clients.ts';
 import { recoveryOf } from './recovery.ts';
 import { resolvePort } from './services.ts';
+import { isProbedEarly, whyStillStarting, type ProbeKind } from './slow-starts.ts';
 import { whyConfigIgnored } from './unsimulated.ts';
 
 /** A new pod's first probe can come before it listens, and the next is 10 seconds later. */
 const FIRST_PROBES_US = 15 * SECOND;
+const MORE_TIME = {
+  liveness: 'If it only needs longer to start, add a `startupProbe`, which holds this probe off.',
+  startup: 'If it only needs longer to start, raise the probe’s `failureThreshold`.',
+};
 
 /** The API shows such a container as running, and even as ready, until it has exited. */
 export function whyFailingLiveness(
@@ -44,7 +49,7 @@ export function whyFailingLiveness(
   return {
     ...whyProbeFails(world, pod, name, 'liveness', lead),
     next: isKilled
-      ? `The container has up to ${grace} seconds to exit before the kubelet kills it.`
+      ? `The container has up to ${formatCount(grace ?? 0, 'second')} to exit before the kubelet kills it.`
       : `The kubelet stops the container after ${formatCount(failureThreshold, 'failure')} in a row.`,
   };
 }
@@ -53,8 +58,9 @@ export function whyUnready(
   world: World,
   pod: Pod,
   host: ObservedHost,
-  { name, ready, started, state }: Status,
+  status: Status,
 ): Finding | undefined {
+  const { name, ready, started, state } = status;
   const container = pod.spec.containers.find((one) => one.name === name);
   if (ready || !state?.running || !(container?.readinessProbe || container?.startupProbe))
     return undefined;
@@ -65,14 +71,17 @@ export function whyUnready(
   const starved = whyPodLacksApi(world, pod, host);
   if (starved) return { ...lead, topic: 'readiness', because: [starved] };
   const hasFailed = world.events(pod).some(({ reason }) => reason === 'Unhealthy');
-  return hasFailed ? whyProbeFails(world, pod, name, probe, lead) : undefined;
+  if (!hasFailed) return undefined;
+  return (
+    whyStillStarting(world, pod, status, probe) ?? whyProbeFails(world, pod, name, probe, lead)
+  );
 }
 
 export function whyProbeFails(
   world: World,
   pod: Pod,
   container: string,
-  probe: 'liveness' | 'readiness' | 'startup',
+  probe: ProbeKind,
   lead: Statement,
 ): Finding {
   const failure = world
@@ -95,7 +104,8 @@ export function whyProbeFails(
       probe === 'readiness' &&
       world.timeOf(lastTransitionTime) > world.timeOf(pod.status?.startTime) + 5 * SECOND,
   );
-  const settings = pod.spec.containers.find(({ name }) => name === container)?.[`${probe}Probe`];
+  const spec = pod.spec.containers.find(({ name }) => name === container);
+  const settings = spec?.[`${probe}Probe`];
   const port = resolvePort(pod, (settings?.httpGet ?? settings?.tcpSocket)?.port);
   const ignored = wasReady || !port ? undefined : whyConfigIgnored(world, pod, port);
   const cause = wasReady || ignored ? undefined : blameError(world, pod, detail, own);
@@ -109,6 +119,12 @@ export function whyProbeFails(
     }),
     ...lead,
     detail: detail && quote(detail),
+    ...(probe !== 'readiness' &&
+      spec &&
+      isProbedEarly(world, pod, spec, probe) && {
+        detail: 'the probe comes before the container has started to listen',
+        remarks: [`It gets ${quote(detail)}.`, MORE_TIME[probe]],
+      }),
     topic: probe === 'readiness' ? 'readiness' : 'liveness',
     evidence: failure && [`kubectl describe ${argumentsOf(pod)}`, excerptOf(detail)],
     because: [ignored],
