@@ -37,6 +37,7 @@ test('each way to fail has its own reason', () => {
 
   expect(ends(`curl -s ${NODE_PORT}/missing`)).toBe('answered');
   expect(ends(`ssh cp-1 curl -s ${POD}:81`)).toBe('wrong-port');
+  expect(ends(`curl -s https://${NODE_PORT}`)).toBe('wrong-protocol');
   expect(ends('curl -s cp-1:30099')).toBe('closed-port');
   expect(ends('curl -sm 1 10.9.9.9')).toBe('no-route');
   expect(afterLoss('kubectl rollout restart deployment/shop')).toBe('stopped by rollout');

@@ -53,6 +53,8 @@ export type RequestFailure =
   | ({ readonly reason: 'cut-off'; readonly stop: Stop | undefined } & Target)
   /** The Service's rules on this host had nowhere to send it. */
   | { readonly reason: 'no-endpoint'; readonly host: string }
+  /** The server replied in another protocol, or with a TLS handshake that the client refused. */
+  | ({ readonly reason: 'wrong-protocol' } & Target)
   /** The host was powered off. */
   | ({ readonly reason: 'dead-node' } & Target)
   /** A partition, a firewall or a lossy link lost its packets. */

@@ -26,6 +26,8 @@ export class RequestWatch implements Tap {
   readonly #requests = new WeakMap<Destination | Connection, OpenRequest>();
   /** Their responses were lost once, and may yet be retransmitted. */
   readonly #delayed = new WeakSet<OpenRequest>();
+  /** Their servers have sent something other than HTTP, and the client hasn't gone along with it. */
+  readonly #greeted = new WeakSet<OpenRequest>();
 
   /** @param onRequest Called when a request starts. Read it once the client is done with it. */
   constructor(client: Process, pods: PodLog, onRequest: (request: SentRequest) => void) {
@@ -72,10 +74,14 @@ export class RequestWatch implements Tap {
     request.failure = NO_RESPONSE;
   }
 
-  sent(_from: Connection, to: Connection, { body }: Message, arrivesAtUs?: number): void {
+  sent(from: Connection, to: Connection, { body }: Message, arrivesAtUs?: number): void {
+    const own = this.#requests.get(from);
+    if (own) this.#greeted.delete(own);
     const request = this.#requests.get(to);
-    if (!request || to.isOver || !isStreamMessage(body) || !body.frame?.isEnd) return;
-    if (arrivesAtUs === undefined) this.#delayed.add(request);
+    if (!request || to.isOver) return;
+    if (!isStreamMessage(body)) this.#greeted.add(request);
+    else if (!body.frame?.isEnd) this.#greeted.delete(request);
+    else if (arrivesAtUs === undefined) this.#delayed.add(request);
     else request.failure = undefined;
   }
 
@@ -86,7 +92,8 @@ export class RequestWatch implements Tap {
     const isCutOff = why === 'EOF' || why === 'ECONNRESET';
     const server = request.server!;
     if (isAnswered && connection.remote.netns.isUp) request.failure = undefined;
-    else request.failure = isCutOff ? this.#classifyCut(server) : classifyWait(connection, server);
+    else if (isCutOff) request.failure = this.#classifyCut(server);
+    else request.failure = classifyWait(connection, server, this.#greeted.has(request));
   }
 
   datagram(): void {}
@@ -123,8 +130,9 @@ export class RequestWatch implements Tap {
 }
 
 /** For a client that gave up on a connection. */
-function classifyWait(connection: Connection, server: Target): RequestFailure {
+function classifyWait(connection: Connection, server: Target, wasGreeted: boolean): RequestFailure {
   if (!connection.remote.netns.host.isOn) return { reason: 'dead-node', ...server };
   const isLost = connection.isBlocked || connection.peer!.isRetransmitting;
-  return isLost ? { reason: 'dropped', ...server } : NO_RESPONSE;
+  if (isLost) return { reason: 'dropped', ...server };
+  return wasGreeted ? { reason: 'wrong-protocol', ...server } : NO_RESPONSE;
 }

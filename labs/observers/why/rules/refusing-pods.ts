@@ -19,6 +19,7 @@ import {
   formatTime,
   latestOf,
   type Cause,
+  type Evidence,
   type Finding,
 } from '../finding.ts';
 import { whyDeleted } from '../past/deletions.ts';
@@ -41,6 +42,8 @@ export interface Route {
 
 /** A container that has opened no port for this long probably never will. */
 const START_MAX_US = 300 * SECOND;
+/** A container that exits this soon after its pod's start never worked. */
+const FAILED_START_US = 5 * SECOND;
 /** How long a process may take to exit after a signal that's blamed for it. */
 const EXIT_MAX_US = SECOND;
 
@@ -52,7 +55,7 @@ export const STOPS: Readonly<Record<Stop['by'], string>> = {
   delete: 'had been deleted',
   kubelet: 'the kubelet had stopped',
   'node-shutdown': 'had stopped along with its node',
-  exit: 'had stopped listening',
+  exit: 'had stopped',
 };
 
 export const findLivePod = (world: World, { pod }: PodTarget): Pod | undefined =>
@@ -64,14 +67,7 @@ export const isStarting = (world: World, refusal: Refusal | undefined): boolean 
 
 export function explainRefusal(world: World, refusal: Refusal, route?: Route): Explanation {
   const place = `Pod/${refusal.pod.object.metadata.name}`;
-  if (refusal.reason === 'stopped') {
-    const { remarks = [], ...stopped } = explainStop(world, refusal, refusal.stop);
-    if (!route) return { place, ...stopped, remarks };
-    // With no other pod to go to, it wouldn't have helped to drop this one from the rules sooner.
-    const gap = refusal.stop.by === 'exit' ? undefined : whyInGap(world, route.service);
-    if (gap) return { place, because: [gap] };
-    return { place, ...stopped, remarks: [...remarks, describeRace(refusal, refusal.stop)] };
-  }
+  if (refusal.reason === 'stopped') return { place, ...explainLateRequest(world, refusal, route) };
   const pod = findLivePod(world, refusal);
   const because = firstOf(
     () => [pod && whyPodLacksApi(world, pod, world.host(refusal.host)!)],
@@ -79,7 +75,8 @@ export function explainRefusal(world: World, refusal: Refusal, route?: Route): E
   );
   if (because.length > 0) return { place, because };
   const stranger = pod && route && blameStranger(world, pod, refusal.port, route.service);
-  if (stranger) return { place, topic: 'services', causes: [stranger] };
+  if (stranger)
+    return { place, topic: 'services', evidence: evidenceOf(route.service), causes: [stranger] };
   if (refusal.reason === 'not-listening') return { place, ...explainStart(world, refusal, route) };
   const others = refusal.openPorts.filter((port) => port !== refusal.port).map(String);
   const otherwise =
@@ -111,10 +108,15 @@ export function explainWrongPort(
   });
   return {
     topic: 'services',
-    evidence: [`kubectl describe ${argumentsOf(service)}`, 'TargetPort'],
+    evidence: evidenceOf(service),
     causes: [latestOf([image, target])],
   };
 }
+
+const evidenceOf = (service: Service): Evidence => [
+  `kubectl describe ${argumentsOf(service)}`,
+  'TargetPort',
+];
 
 /** Whether the pods that serve the port all belong to other workloads than this one. */
 export function isStranger(world: World, pod: Pod, port: number, service: Service): boolean {
@@ -153,18 +155,21 @@ function explainStart(
   const pod = findLivePod(world, refusal);
   const hasProbe = object.spec.containers.some(({ readinessProbe }) => readinessProbe);
   const isUnguarded = route !== undefined && !hasProbe;
-  const state = isStarting(world, refusal) ? 'isn’t listening yet' : 'isn’t listening';
   const because =
     refusal.restarts > 0
       ? [(pod && whyPodFails(world, pod)) ?? describeRestart(object)]
       : [whyStarted(world, refusal.pod)];
   const otherwise = `Read \`kubectl logs ${argumentsOf(object).slice('pod '.length)}\`.`;
+  if (!isStarting(world, refusal)) {
+    const remark = 'Nothing in the pod has listened on that port since it started.';
+    return { remarks: [remark], because, otherwise };
+  }
   if (!isUnguarded) {
     const remark = route && 'Its readiness probe didn’t keep it out of the Service.';
     return { topic: 'readiness', remarks: [remark], because, otherwise };
   }
   return {
-    mechanism: `The Service ${route.service.metadata.name} sends requests to a pod that ${state}, because the pod has no readiness probe.`,
+    mechanism: `The Service ${route.service.metadata.name} sends requests to a pod that isn’t listening yet, because the pod has no readiness probe.`,
     remarks: ['Without a readiness probe, a pod counts as ready as soon as its containers start.'],
     topic: 'readiness',
     because,
@@ -177,6 +182,24 @@ function describeRestart(pod: Pod): Finding {
     text: `A container of ${pod.metadata.name} has restarted.`,
     otherwise: `Read the last state in \`kubectl describe ${argumentsOf(pod)}\`.`,
   };
+}
+
+function explainLateRequest(
+  world: World,
+  refusal: Extract<Refusal, { reason: 'stopped' }>,
+  route: Route | undefined,
+): Explanation {
+  const { pod, stop } = refusal;
+  const stopped = explainStop(world, refusal, stop);
+  if (!route) return stopped;
+  // With no other pod to go to, it wouldn't have helped to drop this one from the rules sooner.
+  const gap = stop.by === 'exit' ? undefined : whyInGap(world, route.service);
+  if (gap) return { because: [gap] };
+  const hasOthers = podsBehind(world, route.service).some(
+    ({ metadata }) => metadata.uid !== pod.object.metadata.uid && !metadata.deletionTimestamp,
+  );
+  if (!hasOthers) return stopped;
+  return { ...stopped, remarks: [...(stopped.remarks ?? []), describeRace(refusal, stop)] };
 }
 
 export function explainStop(world: World, target: PodTarget, stop: Stop): Explanation {
@@ -204,10 +227,19 @@ export function explainStop(world: World, target: PodTarget, stop: Stop): Explan
       const remark =
         stop.run &&
         `Its container exited with code ${stop.run.exitCode} at ${formatTime(stop.run.endedUs)}.`;
-      const because = [cause ? undefined : pod && whyPodFails(world, pod)];
+      const because = cause ? [] : [whyExited(world, target, stop.run)];
       return { remarks: [remark], because, causes: [cause], otherwise };
     }
   }
+}
+
+/** A moment after a new container's exit, the API still shows its pod as starting. */
+function whyExited(world: World, target: PodTarget, run?: EndedRun): Finding | undefined {
+  const pod = findLivePod(world, target);
+  const fault = pod && whyPodFails(world, pod);
+  if (fault && !fault.isExpected) return fault;
+  const isAtOnce = run && run.endedUs - target.pod.startedUs < FAILED_START_US;
+  return isAtOnce ? whyStarted(world, target.pod) : undefined;
 }
 
 /** The API learns of an exit a moment later, so this goes by the runtime's own record of it. */

@@ -58,6 +58,8 @@ export function whyRequestFailed(
       return [whyNoEndpoint(sending, failure)];
     case 'cut-off':
       return hasPod(failure) ? [whyCutOff(sending, failure, failure.stop)] : whyHostFails(sending);
+    case 'wrong-protocol':
+      return hasPod(failure) ? [describeMismatch(sending, failure)] : whyHostFails(sending);
     case 'dead-node':
       return hasPod(failure) ? [whyNodeDead(sending, failure)] : whyHostFails(sending);
     case 'dropped':
@@ -137,6 +139,14 @@ function whyCutOff(sending: Sending, target: PodTarget, stop: Stop | undefined):
     ? explainStop(world, target, stop)
     : { otherwise: 'Check that the port speaks the client’s protocol, and read the pod’s log.' };
   return { text, mechanism: text, place: `Pod/${name}`, ...explanation };
+}
+
+function describeMismatch(sending: Sending, target: PodTarget): Finding {
+  return {
+    text: `${describeRoute(sending, target)}, which replied with something that the client couldn’t use.`,
+    place: `Pod/${target.pod.object.metadata.name}`,
+    otherwise: `Check whether port ${target.port} expects HTTP, HTTPS or another protocol.`,
+  };
 }
 
 function whyNodeDead(sending: Sending, target: PodTarget): Finding {
