@@ -1,4 +1,4 @@
-/* Tells a rollout, a scale-down, an eviction and a plain delete apart, from the noted API writes. */
+/* Tells a rollout, a scale-down, an eviction and a plain delete apart, from noted API writes. */
 import { isSame, type KubeObject, type Pod } from '../../cluster/api/index.ts';
 import type { Change, ChangeLog } from '../why/recording/change-log.ts';
 import type { DeletedBy } from './outcome-shape.ts';

@@ -1,18 +1,4 @@
-/*
- * How a request to an application ended.
- *
- *     kube-proxy's rules ─┐
- *     the TCP handshake ──┼─→ RequestWatch ─→ SentRequest.failure ─→ Why?
- *     a connection's end ─┘        ↑
- *     the kubelet ───────────→ PodLog
- *
- * The network reports where a packet stops, and the reason is worked out in that same instant. So
- * it still holds after the pod is gone and the rules have caught up. It's plain data: to count
- * failures, group them by `reason`.
- *
- * Left out: a failed DNS lookup, which sends no request, and an HTTP error, which is a response.
- * A pod with `hostNetwork` counts as its host.
- */
+/* How a request to an application ended. */
 import type { Pod } from '../../cluster/api/index.ts';
 import type { ServiceMatch } from '../../cluster/kernel/index.ts';
 

@@ -1,4 +1,4 @@
-/* Remembers which pod has each IP address, or last had it, and says why one refuses a connection. */
+/* Remembers which pod has or last had each IP address, and says why one refuses a connection. */
 import type { Pod } from '../../cluster/api/index.ts';
 import type { NetworkNamespace } from '../../cluster/kernel/index.ts';
 import type { PodJournal } from '../../cluster/kubelet/pod-note.ts';

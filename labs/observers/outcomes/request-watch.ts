@@ -26,7 +26,7 @@ export class RequestWatch implements Tap {
   readonly #requests = new WeakMap<Destination | Connection, OpenRequest>();
   /** Their responses were lost once, and may yet be retransmitted. */
   readonly #delayed = new WeakSet<OpenRequest>();
-  /** Their servers have sent something other than HTTP, and the client hasn't gone along with it. */
+  /** Their servers sent something other than HTTP, and the client hasn't gone along with it. */
   readonly #greeted = new WeakSet<OpenRequest>();
 
   /** @param onRequest Called when a request starts. Read it once the client is done with it. */
