@@ -59,6 +59,8 @@ import { listLessonApps } from './lesson-apps.ts';
 export interface Lab extends Lesson {
   readonly incident?: NamedIncident;
   readonly startIncident?: (cluster: Cluster, between?: () => void) => HostTask<IncidentRun>;
+  /** The same incident without its injection. */
+  readonly spare?: () => Lab;
   readonly startMarkdown?: (session: Session, between?: () => void) => HostTask<MarkdownRun>;
 }
 
@@ -80,9 +82,7 @@ export class Session {
   readonly references: ReferenceFinder;
   incident: IncidentRun | undefined;
   markdown: MarkdownRun | undefined;
-  /**
-   * Called before an input takes effect, so that the page learns of it even if it hangs the lab.
-   */
+  /** Called before an input takes effect, so that the page learns of one that hangs the lab. */
   beforeInput: ((input: Input) => void) | undefined;
   /** Called before a fault, new or replayed, and once it has had its immediate effects. */
   beforeFault: (() => void) | undefined;

@@ -20,11 +20,16 @@
  *     ! why cp-1 --at 01:30       the same, as of that time on the lab's clock
  *     ! why marks                 numbers the marks in the history
  *     ! why mark 2                explains one, as a click on it does
+ *     ! check-causes              makes `why` check its causes by replay, as it does for a reader.
+ *                                 That takes seconds, so it's the default only outside Vitest
  */
 import { findLesson } from '../../labs/lessons/index.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import '../../labs/host/modules/preload.ts';
 import { runPreloaded } from '../../labs/cluster/kernel/index.ts';
+import { runExperiment } from '../../labs/host/experiment/index.ts';
+import { prepareExperiment } from '../../labs/host/experiment/prepare.ts';
+import type { LabCode } from '../../labs/host/experiment/trial.ts';
 import { findIncidentLab } from '../../labs/host/incident/find-lab.ts';
 import { Controls } from '../../labs/host/server/controls.ts';
 import { findJumpProblem } from '../../labs/host/protocol/calendar.ts';
@@ -61,7 +66,9 @@ const parts = {
 export class LabDriver {
   #session: Session | undefined;
   #readState: StateReader | undefined;
+  #code: LabCode | undefined;
   #terminal = 'workstation';
+  #checksCauses = process.env['VITEST'] === undefined;
 
   run(line: string): string[] {
     if (line.startsWith('$ ')) return this.#command(line.slice(2));
@@ -85,7 +92,10 @@ export class LabDriver {
       case 'jump-calendar':
         return this.#jump(Number(rest));
       case 'why':
-        return formatWhy(this.why(parseWhyQuery(words)));
+        return this.#printWhy(parseWhyQuery(words));
+      case 'check-causes':
+        this.#checksCauses = true;
+        return [];
       case 'cluster':
         return clusterLines(this.#opened.takeScene());
       default:
@@ -94,7 +104,7 @@ export class LabDriver {
     }
   }
 
-  /** Unlike a page or a terminal, it answers during an incident too. */
+  /** The rules' answer. Unlike a page or a terminal, it answers during an incident too. */
   why(query: WhyQuery): WhyAnswer {
     const timeline = {
       cluster: this.cluster,
@@ -104,6 +114,18 @@ export class LabDriver {
       ...openPast(this.session),
     };
     return runPreloaded(explainOnTimeline(timeline, query));
+  }
+
+  /** What a reader ends up seeing, once replays have checked the causes. */
+  check(ruled: WhyAnswer): WhyAnswer {
+    const lab = { cluster: this.cluster, read: this.#readState!, isIncident: false };
+    const { answer, experiment } = prepareExperiment(this.session, lab, ruled);
+    return experiment ? runPreloaded(runExperiment(this.#code!, experiment)) : answer;
+  }
+
+  #printWhy(query: WhyQuery): string[] {
+    const answer = this.why(query);
+    return formatWhy(this.#checksCauses ? this.check(answer) : answer);
   }
 
   inject(fault: Fault): void {
@@ -136,6 +158,7 @@ export class LabDriver {
   /** Opens a custom lesson, for a cluster that none of the course's lessons starts with. */
   openLesson(lesson: Lesson, seed?: string): string[] {
     const { profile, toolbox } = parts[lesson.topology.profile];
+    this.#code = { lesson, profile, toolbox };
     this.#session = new Session({ lesson, profile, ...(seed !== undefined && { seed }) });
     runPreloaded(this.#session.boot());
     const startReading = followCluster(this.#session.cluster);
@@ -177,7 +200,7 @@ export class LabDriver {
     if (tookUs >= SECOND / 10) output.push(`… ${(tookUs / SECOND).toFixed(1)} s`);
     const ran = session.commands.at(-1);
     const query = ran?.line === line && findWhyQuery(line, ran.code);
-    return query ? [...output, ...formatWhy(this.why(query))] : output;
+    return query ? [...output, ...this.#printWhy(query)] : output;
   }
 
   #jump(days: number): string[] {

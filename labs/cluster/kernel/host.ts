@@ -53,6 +53,8 @@ export class Host {
   /** When the host last lost power. */
   lostPowerUs: number | undefined;
   bootCount = 0;
+  /** Set only in a replay that leaves out a command, which then succeeds without doing anything. */
+  isOmitted: ((argv: readonly string[]) => boolean) | undefined;
   protected nextPid = 1;
 
   constructor(kernel: Kernel, name: string, addresses: readonly string[]) {
@@ -98,7 +100,8 @@ export class Host {
     this.processes.set(pid, process);
     this.#trace('spawn', process);
     process.cause?.onSpawn?.(process);
-    process.go(runMain(process, options.program, env));
+    const program = this.isOmitted?.(options.argv) ? undefined : options.program;
+    process.go(runMain(process, program, env));
     return process;
   }
 
@@ -147,8 +150,8 @@ export class Host {
   }
 }
 
-function* runMain(process: Process, program: Program, env: Environment) {
+function* runMain(process: Process, program: Program | undefined, env: Environment) {
   yield* pace(COST.spawn + process.argv.length);
-  const code = yield* program(process, process.argv, env);
+  const code = program ? yield* program(process, process.argv, env) : 0;
   process.end({ code });
 }

@@ -17,7 +17,11 @@ import { IncidentRun } from './incident-run.ts';
 export function incidentLab(incident: NamedIncident, attempt: string): Lab {
   const isHelpOff = attempt.endsWith(NO_HINTS);
   const code = isHelpOff ? attempt.slice(0, -NO_HINTS.length) : attempt;
-  const scenario = { ...scenarioOf(incident, code), isHelpOff };
+  return labOf({ ...scenarioOf(incident, code), isHelpOff }, attempt);
+}
+
+function labOf(scenario: Scenario, attempt: string): Lab {
+  const { cause, incident } = scenario;
   const { clusterGeneration: generation = LATEST_GENERATION } = incident;
   const topology = { ...topologyOf(incident), generation };
   return {
@@ -36,6 +40,7 @@ export function incidentLab(incident: NamedIncident, attempt: string): Lab {
     checks: {},
     starts: {},
     incident,
+    spare: () => labOf({ ...scenario, cause: { ...cause, inject: [] } }, attempt),
     startIncident: (cluster, between) =>
       IncidentRun.start(cluster, shiftScenario(scenario, cluster.topology), between),
   };

@@ -64,6 +64,8 @@ export class IncidentRun {
   /** `check` and `brief` are set when the reader is paged, before `start` returns. */
   check!: Check;
   brief!: IncidentBrief;
+  /** When the injection of the cause began. */
+  injectedUs = 0;
   hintsShown = 0;
   isSolutionShown = false;
   /** Set when the check passes. It knows only the help that was used in a terminal. */
@@ -169,6 +171,7 @@ export class IncidentRun {
   *#inject(between?: () => void): HostTask {
     const { inject, pageAfterSeconds = PAGE_AFTER_SECONDS } = this.scenario.cause;
     const { kernel } = this.#cluster;
+    this.injectedUs = kernel.nowUs;
     for (const { run, note } of inject.map(splitChange)) {
       if (note !== undefined) this.#note({ atUs: kernel.nowUs, kind: 'cause', text: note });
       yield* playSetup(this.#cluster, [run], { timeoutUs: LINE_TIMEOUT_US, between });

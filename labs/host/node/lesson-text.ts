@@ -2,7 +2,7 @@
 import type { LessonText, StepText } from '../../lessons/kit/definition/steps.ts';
 import { commandOf, machineOf } from '../../topology/action.ts';
 import type { WhyAnswer } from '../protocol/protocol.ts';
-import { formatWhy } from '../reporter/why-text.ts';
+import { formatCauses, formatMechanism } from '../reporter/why-text.ts';
 
 export function formatOpening({ markdown, steps, summary, title }: LessonText): string {
   const help = steps.length > 0 ? 'get a hint, check or solve a step, ' : '';
@@ -49,12 +49,21 @@ export function findWhyRefusal(step: StepText | undefined): string | undefined {
     : undefined;
 }
 
-/** An answer quotes names and logs, which mustn't be able to send escape sequences. */
+/** It leaves out causes that are still being checked, which `formatCheckedCauses` adds. */
 export function formatAnswer(answer: WhyAnswer): string {
-  const heading = answer.links.length > 0 ? [answer.question] : [];
-  return [...heading, ...formatWhy(answer)]
-    .map((line) => `  ${line.replace(/\p{Cc}/gu, ' ')}\n`)
-    .join('');
+  const { check, links, question } = answer;
+  const heading = links.length > 0 ? [question] : [];
+  const rest = check?.state === 'running' ? [check.text] : formatCauses(answer);
+  return indent([...heading, ...formatMechanism(answer), ...rest]);
+}
+
+export function formatCheckedCauses(answer: WhyAnswer): string {
+  return indent(formatCauses(answer));
+}
+
+/** An answer quotes names and logs, which mustn't be able to send escape sequences. */
+function indent(lines: readonly string[]): string {
+  return lines.map((line) => `  ${line.replace(/\p{Cc}/gu, ' ')}\n`).join('');
 }
 
 function highlight(text: string): string {

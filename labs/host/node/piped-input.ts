@@ -33,6 +33,7 @@ export class PipedInput {
   #hasEnded = false;
   #isFinished = false;
   #isReady = false;
+  #isHeld = false;
   #hasLoggedOut = false;
   #prompt: Prompt | undefined;
   /** The last command, until the prompt after it appears. */
@@ -82,6 +83,15 @@ export class PipedInput {
     }
   }
 
+  /** Holds back the next line until the returned function is called. */
+  hold(): () => void {
+    this.#isHeld = true;
+    return () => {
+      this.#isHeld = false;
+      this.#advance();
+    };
+  }
+
   handleReply(reply: LabReply): void {
     if (reply.type === 'boot') this.#isReady = reply.state === 'ready';
     if (reply.type === 'output' && reply.terminal === this.#terminal.name) {
@@ -100,7 +110,7 @@ export class PipedInput {
   }
 
   #advance(): void {
-    if (!this.#isReady || this.#isFinished) return;
+    if (!this.#isReady || this.#isHeld || this.#isFinished) return;
     if (this.#hasLoggedOut) {
       this.#handleLogout();
       return;

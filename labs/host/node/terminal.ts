@@ -4,7 +4,8 @@ import type { LessonText } from '../../lessons/kit/definition/steps.ts';
 import type { EditedRule } from '../../rules/index.ts';
 import { isFullScreenAfter, LEAVE_FULL_SCREEN } from '../../shell/full-screen.ts';
 import { LabServer } from '../server/lab-server.ts';
-import { parts } from '../parts.ts';
+import { parts, type Parts } from '../parts.ts';
+import type { Experiment } from '../protocol/experiment.ts';
 import type { LabReply, LabRequest, StepResult, WhyQuery } from '../protocol/protocol.ts';
 import { disconnectKeysOf, formatFreeze, formatWayOut, type Freeze } from '../protocol/ssh.ts';
 import type { ApiHost } from '../serve/index.ts';
@@ -12,6 +13,7 @@ import type { Lab } from '../session.ts';
 import {
   findWhyRefusal,
   formatAnswer,
+  formatCheckedCauses,
   formatHint,
   formatOpening,
   formatSolution,
@@ -49,6 +51,7 @@ export function runInTerminal(lab: Lab, firstCommand: string, makeApiHost?: Make
 
 class NodeTerminal {
   readonly #words: LessonText;
+  readonly #parts: Parts;
   readonly #server: LabServer;
   readonly #api: ApiHost | undefined;
   /** Both are undefined in a real terminal. */
@@ -67,6 +70,8 @@ class NodeTerminal {
   #freeze: Freeze | undefined;
   #freezeNotice = '';
   #edits: readonly EditedRule[] = [];
+  /** Ends the check of the latest answer's cause. */
+  #experiment = new AbortController();
   #hintsShown = 0;
   #skippedUs = 0;
   #isAsleep = false;
@@ -74,6 +79,7 @@ class NodeTerminal {
 
   constructor(lab: Lab, makeApiHost: MakeApiHost | undefined) {
     this.#words = lab.words;
+    this.#parts = { ...parts, labs: [lab] };
     this.#isIncident = lab.incident !== undefined;
     if (!process.stdin.isTTY) {
       const plain = new PlainText((line) => process.stdout.write(line));
@@ -93,7 +99,7 @@ class NodeTerminal {
     this.#server = new LabServer(
       { now: () => performance.now(), later: (run, ms) => void setTimeout(run, ms) },
       (reply) => this.#show(reply),
-      { ...parts, labs: [lab] },
+      this.#parts,
     );
   }
 
@@ -245,6 +251,15 @@ class NodeTerminal {
     else this.#send({ type: 'why', query });
   }
 
+  async #checkCause(experiment: Experiment): Promise<void> {
+    const { signal } = this.#experiment;
+    const resume = this.#piped?.hold();
+    const { answerExperiment } = await import('../experiment/index.ts');
+    const answer = await answerExperiment(experiment, this.#parts, signal);
+    this.#printAbovePrompt(formatCheckedCauses(answer));
+    resume?.();
+  }
+
   #printHint(): void {
     const step = this.#words.steps.find(({ id }) => id === this.#step?.id);
     this.#write(formatHint(step, this.#hintsShown++).replaceAll('\n', '\r\n'));
@@ -264,6 +279,7 @@ class NodeTerminal {
   #shutDown(code: number): void {
     if (this.#isShutDown) return;
     this.#isShutDown = true;
+    this.#experiment.abort();
     this.#server.close();
     this.#api?.close();
     if (process.stdin.isTTY) process.stdin.setRawMode(false);
@@ -297,7 +313,10 @@ class NodeTerminal {
       // The lab is in the middle of a report.
       queueMicrotask(() => this.#isShutDown || this.#askWhy(why));
     } else if (reply.type === 'why') {
+      this.#experiment.abort();
+      this.#experiment = new AbortController();
       this.#printAbovePrompt(formatAnswer(reply.answer));
+      if (reply.experiment) void this.#checkCause(reply.experiment);
     } else if (reply.type === 'http') {
       this.#api?.take(reply.piece);
     } else if (reply.type === 'entrances') {

@@ -33,6 +33,7 @@ import type { CommandRoute, CommandTrace } from '../../observers/trace/trace-sha
 import type { RequestBody, RequestRow } from '../../observers/requests/request-shape.ts';
 import type { WhyAnswer, WhyQuery } from '../../observers/why/why-shape.ts';
 import type { CrashCause, UnloadedReply } from './downloads.ts';
+import type { Experiment } from './experiment.ts';
 import type { FileReply, FileRequest, WriteFileInput } from './files.ts';
 import type { IncidentReply } from './incident.ts';
 import type { MarkdownLab } from './lab-file.ts';
@@ -365,7 +366,7 @@ export type LabReply =
   /** The trace so far. It's missing once the trace is closed. */
   | { readonly type: 'trace'; readonly trace?: CommandTrace }
   | { readonly type: 'inside'; readonly story: Story }
-  | { readonly type: 'why'; readonly answer: WhyAnswer }
+  | { readonly type: 'why'; readonly answer: WhyAnswer; readonly experiment?: Experiment }
   | { readonly type: 'why-replaying'; readonly nowUs: number; readonly endUs: number }
   /** Part of a response to an external client. */
   | { readonly type: 'http'; readonly piece: HttpChunk }

@@ -2,6 +2,7 @@ import type { HostTask } from '../../cluster/kernel/index.ts';
 import { observeCluster, type StateReader } from '../../observers/state/index.ts';
 import { explain, isFailure, refuse } from '../../observers/why/index.ts';
 import { explainOnTimeline } from '../../observers/why/past/index.ts';
+import { prepareExperiment, type PreparedAnswer } from '../experiment/prepare.ts';
 import type { WhyAnswer, WhyQuery } from '../protocol/protocol.ts';
 import { parseWhyQuery } from './why-query.ts';
 import type { LabContext } from '../server/running-lab.ts';
@@ -33,14 +34,14 @@ export function answerWhy(context: LabContext, query: WhyQuery): () => void {
     // The live lab has loaded every module that its replay needs, so a yield is only a pause.
     yield 'why';
   });
-  let task: HostTask<WhyAnswer> | undefined = findAnswer(context, query, past);
+  let task: HostTask<PreparedAnswer> | undefined = findAnswer(context, query, past);
   const runSlice = (): void => {
     if (!task) return;
     // The answer reads the live cluster too, which is mid-update while it waits for a module.
     if (session.isStalled) return clock.later(runSlice, SLICE_MS);
     sliceEndMs = clock.now() + SLICE_MS;
     const step = task.next();
-    if (step.done) reply({ type: 'why', answer: step.value });
+    if (step.done) reply({ type: 'why', ...step.value });
     else clock.later(runSlice, 0);
   };
   runSlice();
@@ -51,10 +52,11 @@ function* findAnswer(
   { reporter, session }: LabContext,
   query: WhyQuery,
   past: ReturnType<typeof openPast>,
-): HostTask<WhyAnswer> {
+): HostTask<PreparedAnswer> {
   const { cluster, incident } = session;
   if (incident && !incident.score && !incident.isSolutionShown) {
-    return refuse(query, 'Finding the cause is the incident. Ask again once you’ve resolved it.');
+    const refusal = 'Finding the cause is the incident. Ask again once you’ve resolved it.';
+    return { answer: refuse(query, refusal) };
   }
   if (!reporter.state && !readers.has(session)) readers.set(session, observeCluster(cluster));
   const timeline = {
@@ -65,9 +67,9 @@ function* findAnswer(
     ...past,
   };
   try {
-    return yield* explainOnTimeline(timeline, query);
+    return prepareExperiment(session, timeline, yield* explainOnTimeline(timeline, query));
   } catch (error) {
-    return reportBug(query, error);
+    return { answer: reportBug(query, error) };
   }
 }
 

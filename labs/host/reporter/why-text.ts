@@ -2,26 +2,33 @@
 import { formatTime } from '../../observers/why/finding.ts';
 import type { WhyAnswer } from '../protocol/protocol.ts';
 
+const LABELS = { proved: 'Cause', trigger: 'Trigger', suspect: 'Suspect' };
+
 /** The mechanism, one line for each link, and then one for each cause. */
 export function formatWhy(answer: WhyAnswer): string[] {
-  const { asOfUs, since } = answer;
-  return [
-    ...(asOfUs === undefined ? [] : [`As of ${formatTime(asOfUs)}:`]),
-    ...formatChain(answer),
-    ...(since ? [since] : []),
-  ];
+  return [...formatMechanism(answer), ...formatCauses(answer)];
 }
 
-function formatChain({ links, next, summary, wouldStop }: WhyAnswer): string[] {
-  if (links.length === 0) return [summary];
+/** The part that a check of the cause leaves as it is, so it can be printed first. */
+export function formatMechanism({ asOfUs, links, summary }: WhyAnswer): string[] {
   const chain = links.map(({ deadEnd, evidence, parent, text }, at) => {
     const isFork = parent !== undefined && parent !== at - 1;
     const fork = isFork ? `(another reason for ${parent + 1}) ` : '';
     const end = deadEnd ? ` The chain ends here. ${deadEnd}` : '';
     return `${at + 1}. ${fork}${text}${end}${evidence ? `  $ ${evidence.command}` : ''}`;
   });
-  const label = wouldStop ? 'Despite' : 'Cause';
-  const causes = links.flatMap((link) => link.causes ?? []).map(({ text }) => `${label}: ${text}`);
-  const limit = wouldStop ? [`What would stop it: ${wouldStop.text}`] : [];
-  return [summary, ...chain, ...limit, ...causes, ...next.map((text) => `Next: ${text}`)];
+  return [...(asOfUs === undefined ? [] : [`As of ${formatTime(asOfUs)}:`]), summary, ...chain];
+}
+
+export function formatCauses({ check, links, next, since, wouldStop }: WhyAnswer): string[] {
+  const causes = links
+    .flatMap((link) => link.causes ?? [])
+    .map(({ standing = 'proved', text }) => `${wouldStop ? 'Despite' : LABELS[standing]}: ${text}`);
+  return [
+    ...(wouldStop && links.length > 0 ? [`What would stop it: ${wouldStop.text}`] : []),
+    ...causes,
+    ...(check ? [`${check.state === 'proved' ? 'Checked' : 'Unproved'}: ${check.text}`] : []),
+    ...next.map((text) => `Next: ${text}`),
+    ...(since ? [since] : []),
+  ];
 }

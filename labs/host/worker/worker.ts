@@ -11,6 +11,7 @@ import { downloaded, prefetchModules } from '../modules/index.ts';
 import type { Parts } from '../parts.ts';
 import type { DemoRequest } from '../protocol/demo.ts';
 import type { PrefetchRequest } from '../protocol/downloads.ts';
+import type { ExperimentReply, ExperimentRequest } from '../protocol/experiment.ts';
 import type { TestReply, TestRequest } from '../protocol/lab-file.ts';
 import type { LabReply, LabRequest } from '../protocol/protocol.ts';
 import type { ScrubReply, ScrubRequest } from '../protocol/scrub.ts';
@@ -18,14 +19,14 @@ import type { ScrubReply, ScrubRequest } from '../protocol/scrub.ts';
 /** Delays the prefetch, so that it doesn't slow down a command that was typed during boot. */
 const PREFETCH_AFTER_MS = 3_000;
 
-type WorkerRequest = LabRequest | TestRequest | DemoRequest | PrefetchRequest | ScrubRequest;
+type WorkerRequest = LabRequest | TestRequest | DemoRequest | PrefetchRequest | ScrubRequest | ExperimentRequest;
 
 /**
  * The subset of the worker scope used here. The project compiles with DOM types, not worker types.
  */
 interface WorkerScope {
   readonly name: string;
-  postMessage(reply: LabReply | TestReply | ScrubReply): void;
+  postMessage(reply: LabReply | TestReply | ScrubReply | ExperimentReply): void;
   onmessage: ((event: { readonly data: WorkerRequest }) => void) | null;
 }
 
@@ -46,6 +47,14 @@ export function serveInWorker(parts: Parts, onDemo?: (request: DemoRequest) => v
       return void import('../scrub/index.ts').then(
         async ({ answerScrub }) => scope.postMessage(await answerScrub(data, parts)),
         (error: unknown) => scope.postMessage({ type: 'scrub-crashed', message: String(error) }),
+      );
+    }
+    if (data.type === 'experiment') {
+      return void import('../experiment/index.ts').then(
+        async ({ answerExperiment }) =>
+          scope.postMessage({ type: 'experimented', answer: await answerExperiment(data, parts) }),
+        (error: unknown) =>
+          scope.postMessage({ type: 'experiment-crashed', message: String(error) }),
       );
     }
     if (data.type !== 'test') return server.receive(data);

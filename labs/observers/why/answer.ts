@@ -106,6 +106,7 @@ export function composeAnswer(world: World, query: WhyQuery, inquiry: Inquiry): 
     question,
     summary: withNote(isUntraced ? lead + NO_CAUSE : lead),
     ...(isUntraced && { tracedSummary: withNote(lead) }),
+    ...(isNormal && { isExpected: true }),
     outcome: wouldStop ? 'working' : isPartial ? 'partial' : 'explained',
     links,
     next: [...next],
@@ -191,7 +192,7 @@ function nameActor({ by, kubeadm }: Origin): string {
   return `\`${['kubeadm', ...kubeadm.slice(1, end < 0 ? undefined : end)].join(' ')}\``;
 }
 
-function describeCause(world: World, cause: Cause): WhyCause {
+export function describeCause(world: World, cause: Cause): WhyCause {
   const clause = clauseOf(world, cause);
   if (!cause.origin) return { text: `${capitalize(clause)}.`, atUs: 0 };
   const { argv = [], atUs, host, input } = cause.origin;

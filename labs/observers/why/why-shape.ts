@@ -28,6 +28,10 @@ export interface WhyAnswer {
    * 'refused': there's no such subject, or answering would spoil a puzzle.
    */
   readonly outcome: 'healthy' | 'working' | 'explained' | 'partial' | 'refused';
+  /** Set if every branch without a cause ends at a normal wait or at intended behavior. */
+  readonly isExpected?: boolean;
+  /** Absent if the causes are the rules' alone, as for something that never worked. */
+  readonly check?: WhyCheck;
   /** From symptom to cause, depth first. The page numbers them from 1. */
   readonly links: readonly WhyLink[];
   /** What a running timer will do, if the reader does nothing. */
@@ -40,6 +44,13 @@ export interface WhyAnswer {
   readonly commandStage?: 'failed' | 'waiting';
   /** A sentence that relates that moment to a later one, such as a recovery. */
   readonly since?: string;
+}
+
+/** What replays of the lab without a change have shown. */
+export interface WhyCheck {
+  readonly state: 'running' | 'proved' | 'unproved';
+  /** A sentence or two, to follow the causes. */
+  readonly text: string;
 }
 
 export interface WhyLink {
@@ -71,4 +82,6 @@ export interface WhyCause {
   readonly command?: { readonly host: string; readonly line: string };
   /** The index in the record of the reader's input. Absent if the reader didn't do it. */
   readonly input?: number;
+  /** Set by the answer's `check`. A 'trigger' is a restart that brought a fault out. */
+  readonly standing?: 'proved' | 'trigger' | 'suspect';
 }

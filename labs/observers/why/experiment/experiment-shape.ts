@@ -1,0 +1,46 @@
+/* What a replay needs to know, and what it reports. It's plain data, so a worker can be sent it. */
+import type { WhyAnswer, WhyCause, WhyQuery } from '../why-shape.ts';
+
+/** A change that a replay can leave out. */
+export interface Suspect {
+  /** Its index in the record. Absent for an incident's injection. */
+  readonly input?: number;
+  /** The program that made the change. Without one, the whole input is left out. */
+  readonly program?: { readonly host: string; readonly argv: readonly string[]; runs: number };
+  /** The last moment at which the change can't have had an effect. */
+  readonly beforeUs: number;
+  /** When each of its writes was noted, which is how a rule's cause is matched to it. */
+  readonly timesUs: readonly number[];
+  /** What to say if no rule describes it. */
+  readonly cause: WhyCause;
+  /** An 'edit' can lie unused until a 'restart' in its scope loads it. */
+  readonly kind: 'edit' | 'restart' | 'other';
+  /** The hosts that it changed, or `API_SCOPE`. */
+  readonly scopes: readonly string[];
+  /** Set if it changed a host or an object that the answer is about. */
+  readonly isRelated: boolean;
+  /** Set if it changed only comments, labels, annotations or scratch files. */
+  readonly isMinor: boolean;
+}
+
+export interface Plan {
+  /** What the rules said, with their causes unchecked. */
+  readonly answer: WhyAnswer;
+  /** What has to work. It may be narrower than what was asked about, or its owner. */
+  readonly subject: WhyQuery;
+  readonly endUs: number;
+  /** Oldest first. Everything else refers to one by its index. */
+  readonly suspects: readonly Suspect[];
+  /** The suspects that the rules blame. */
+  readonly proposed: readonly number[];
+}
+
+export interface Trial {
+  readonly omitted: readonly number[];
+  /** 'unclear': the subject doesn't exist, or a later change went differently. */
+  readonly outcome: 'works' | 'fails' | 'unclear';
+  /** The suspects just before which the subject worked. */
+  readonly workedBefore: readonly number[];
+  /** The suspects that the rules blame at the end of this replay. */
+  readonly proposed: readonly number[];
+}

@@ -1,0 +1,158 @@
+/* Rewrites an answer's causes by what the replays showed. */
+import type { WhyAnswer, WhyCause, WhyCheck, WhyLink } from '../why-shape.ts';
+import type { Plan, Trial } from './experiment-shape.ts';
+import { causesIn } from './plan.ts';
+import { buildsOn, findTrial, hasWorked, isCure } from './search.ts';
+import { isNamedBy } from './suspects.ts';
+
+type Standing = NonNullable<WhyCause['standing']>;
+
+const NAMES: Readonly<Record<string, string>> = {
+  api: 'the API',
+  cluster: 'the cluster',
+  etcd: 'etcd',
+  kubectl: 'kubectl',
+  nodes: 'every node',
+};
+
+/** What to show while the replays run. */
+export function beforeCheck({ answer }: Plan): WhyAnswer {
+  return asUnproved(answer, { state: 'running', text: 'Replaying the lab to check the cause…' });
+}
+
+/** @param reason A sentence that says why there were no replays. */
+export function withoutCheck(answer: WhyAnswer, reason: string): WhyAnswer {
+  return asUnproved(answer, { state: 'unproved', text: reason });
+}
+
+export function afterCheck(plan: Plan, trials: readonly Trial[]): WhyAnswer {
+  const { answer, suspects } = plan;
+  const standings = judge(plan, trials);
+  const text = describeTrials(plan, trials, standings);
+  if (standings.size === 0) {
+    // What never worked has no such experiment, so the rules' word stands.
+    return hasWorked(plan, trials) ? withoutCheck(answer, text) : answer;
+  }
+
+  const suspectOf = (cause: WhyCause): number | undefined => {
+    const named = plan.proposed.filter((at) => isNamedBy(suspects[at]!, cause));
+    return named.find((at) => standings.has(at)) ?? named[0];
+  };
+  const restate = (cause: WhyCause): WhyCause | undefined => {
+    const at = suspectOf(cause);
+    // The creation of something that went on to work isn't a suspect.
+    if (at === undefined) return cause.input === undefined ? asSuspect(cause) : undefined;
+    const standing = standings.get(at);
+    if (standing) return { ...cause, standing };
+    const isUntested = (findTrial(trials, [at])?.outcome ?? 'unclear') === 'unclear';
+    return isUntested ? asSuspect(cause) : undefined;
+  };
+  const found = [...standings]
+    .filter(([at]) => !plan.proposed.includes(at))
+    .sort(([a], [b]) => a - b)
+    .map(([at, standing]) => ({ ...suspects[at]!.cause, standing }));
+  const state = [...standings.values()].includes('proved') ? 'proved' : 'unproved';
+  return { ...withCauses(answer, restate, found), check: { state, text } };
+}
+
+/** The standing of each suspect that is part of a cure. */
+function judge(plan: Plan, trials: readonly Trial[]): Map<number, Standing> {
+  const { proposed, suspects } = plan;
+  const cures = listSmallestCures(trials);
+  const standings = new Map<number, Standing>();
+  for (const { omitted } of cures) {
+    const isAllProposed = omitted.every((at) => proposed.includes(at));
+    for (const at of omitted) {
+      const others = omitted.filter((other) => other !== at);
+      const isNeeded = others.length === 0 || findTrial(trials, others)?.outcome === 'fails';
+      standings.set(at, isNeeded || isAllProposed ? 'proved' : 'suspect');
+    }
+  }
+
+  for (const { omitted, workedBefore } of cures) {
+    const [later = -1] = omitted;
+    if (omitted.length > 1 || proposed.includes(later) || !workedBefore.includes(later)) continue;
+    // The subject worked with these in place.
+    for (const at of standings.keys()) if (buildsOn(plan, later, at)) standings.delete(at);
+  }
+
+  // A healthy component survives a restart, so only a rule can tell that one is all there is to it.
+  const isRestart = (at: number): boolean => suspects[at]!.kind === 'restart';
+  const hasEdit = [...standings.keys()].some((at) => suspects[at]!.kind === 'edit');
+  for (const at of [...standings.keys()].filter(isRestart)) {
+    const isAlone = cures.some(({ omitted }) => omitted.length === 1 && omitted[0] === at);
+    if (!proposed.includes(at) || (hasEdit && isAlone)) standings.set(at, 'trigger');
+  }
+  return standings;
+}
+
+function listSmallestCures(trials: readonly Trial[]): Trial[] {
+  const cures = trials.filter(isCure);
+  const includes = (cure: Trial, other: Trial): boolean =>
+    other !== cure && other.omitted.every((at) => cure.omitted.includes(at));
+  return cures.filter((cure) => !cures.some((other) => includes(cure, other)));
+}
+
+function describeTrials(
+  plan: Plan,
+  trials: readonly Trial[],
+  standings: ReadonlyMap<number, Standing>,
+): string {
+  const subject = NAMES[plan.subject.subject] ?? `\`${plan.subject.subject.toLowerCase()}\``;
+  const cures = listSmallestCures(trials);
+  if (cures.length === 0) return describeMisses(plan, trials, subject);
+
+  const works = `In a replay of this lab, ${subject} works`;
+  const { omitted } = cures[0]!;
+  if (omitted.length > 2) return `${works} once all of these changes are left out.`;
+  if (omitted.length === 2) {
+    const isEachEnough = omitted.every((at) => findTrial(trials, [at])?.outcome === 'fails');
+    return `${works} ${isEachEnough ? 'only if' : 'once'} both changes are left out.`;
+  }
+  const causes = [...standings.values()].filter((standing) => standing === 'proved').length;
+  if (causes === 0) return `${works} without the trigger, which may only have exposed a fault.`;
+  if (causes > 1) return `${works} if ${causes === 2 ? 'either' : 'any one'} cause is left out.`;
+  return standings.size > 1
+    ? `${works} without the cause, which did no harm until the trigger.`
+    : `${works} without that change.`;
+}
+
+function describeMisses({ answer, proposed }: Plan, trials: readonly Trial[], subject: string) {
+  const isRuledOut = findTrial(trials, proposed)?.outcome === 'fails' && proposed.length > 0;
+  const count = causesIn(answer).filter(isChange).length;
+  const changes = count > 1 ? 'these changes' : 'that change';
+  if (isRuledOut) {
+    return `In a replay of this lab, ${subject} also fails without ${changes}, so something else is wrong.`;
+  }
+  if (count > 0) return `Replays of this lab couldn’t show that ${subject} works without ${changes}.`;
+  return `Leaving out the likeliest changes didn’t make ${subject} work in a replay.`;
+}
+
+/** Others, such as an expiry or a limit of the lab, are facts that no replay could leave out. */
+const isChange = ({ atUs }: WhyCause): boolean => atUs > 0;
+
+const asSuspect = (cause: WhyCause): WhyCause =>
+  isChange(cause) ? { ...cause, standing: 'suspect' } : cause;
+
+const asUnproved = (answer: WhyAnswer, check: WhyCheck): WhyAnswer => ({
+  ...withCauses(answer, asSuspect, []),
+  check,
+});
+
+/** @param found Goes where the chain stops short, or else at its end. */
+function withCauses(
+  answer: WhyAnswer,
+  restate: (cause: WhyCause) => WhyCause | undefined,
+  found: readonly WhyCause[],
+): WhyAnswer {
+  const deadEnd = answer.links.findIndex((link) => link.deadEnd && !link.isSeparate);
+  const end = deadEnd >= 0 ? deadEnd : answer.links.findLastIndex((link) => !link.isSeparate);
+  const links = answer.links.map((link, at): WhyLink => {
+    if (link.isSeparate) return link;
+    const { causes: given = [], ...rest } = link;
+    const causes = [...given.flatMap((cause) => restate(cause) ?? []), ...(at === end ? found : [])];
+    return causes.length > 0 ? { ...rest, causes } : rest;
+  });
+  // The check says whether there's a cause.
+  return { ...answer, links, summary: answer.tracedSummary ?? answer.summary };
+}
