@@ -193,7 +193,7 @@ export class LabState {
         this.story.value = reply.story;
         return;
       case 'why':
-        return this.why.handleAnswer(reply.answer);
+        return this.why.handleAnswer(reply.answer, reply.experiment);
       case 'why-replaying':
         this.why.replayShare.value = reply.nowUs / reply.endUs;
         return;

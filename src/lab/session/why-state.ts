@@ -1,4 +1,5 @@
 import { batch, computed, signal, type ReadonlySignal } from '@preact/signals';
+import type { Experiment } from '../../../labs/host/protocol/experiment.ts';
 import type { Scene, WhyAnswer, WhyQuery } from '../../../labs/host/protocol/protocol.ts';
 import { namesCulprit } from './culprit.ts';
 import type { LabState } from './lab-state.ts';
@@ -17,6 +18,13 @@ export interface WhyTopic {
   readonly query: WhyQuery;
 }
 
+interface WhyReply {
+  readonly answer: WhyAnswer;
+  readonly atUs: number;
+  /** Set if replays have yet to check the answer's causes. */
+  readonly experiment: Experiment | undefined;
+}
+
 export const WHOLE_CLUSTER: WhyTopic = { name: 'the whole cluster', query: { subject: 'cluster' } };
 
 /** A command's end and the scene that shows its effect arrive separately, but are one event. */
@@ -30,9 +38,7 @@ const QUERY_FIELDS = ['subject', 'namespace', 'atUs', 'event'] as const;
 export class WhyState {
   readonly query = signal<WhyQuery | undefined>(undefined);
   /** Undefined until the lab has replied. */
-  readonly reply = signal<{ readonly answer: WhyAnswer; readonly atUs: number } | undefined>(
-    undefined,
-  );
+  readonly reply = signal<WhyReply | undefined>(undefined);
   /** How much of the lab has been replayed for the reply, from 0 to 1, if that takes a while. */
   readonly replayShare = signal<number | undefined>(undefined);
   /** The sentence or a strip has changed since the reply. It stays set until the next one. */
@@ -81,7 +87,7 @@ export class WhyState {
   }
 
   /** Drops a reply to a question that has been closed or replaced since. */
-  handleAnswer(answer: WhyAnswer): void {
+  handleAnswer(answer: WhyAnswer, experiment?: Experiment): void {
     const { query } = answer;
     if (QUERY_FIELDS.some((field) => query[field] !== this.query.peek()?.[field])) return;
     const isSpoiler = namesCulprit(this.#lab, JSON.stringify(answer));
@@ -89,6 +95,7 @@ export class WhyState {
     this.reply.value = {
       answer: isSpoiler ? { query, ...WITHHELD } : answer,
       atUs: this.#lab.clock.peek().nowUs,
+      experiment: isSpoiler ? undefined : experiment,
     };
   }
 

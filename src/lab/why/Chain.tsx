@@ -1,11 +1,13 @@
 import './chain.css';
 import type { ComponentChildren } from 'preact';
-import type { WhyAnswer, WhyCause } from '../../../labs/host/protocol/protocol.ts';
+import type { WhyAnswer, WhyCause, WhyCheck } from '../../../labs/host/protocol/protocol.ts';
 import { linkTo } from '../../link-to.ts';
 import { splitCodeSpans } from '../../ui/code-span.ts';
 import { describeFork, listCauses, listLessons } from './branches.ts';
 import Commands, { type Runner } from './Commands.tsx';
 import PathText from './PathText.tsx';
+
+const STANDINGS = { proved: 'Cause: ', trigger: 'Trigger: ', suspect: 'Suspect: ' };
 
 interface Props extends Runner {
   answer: WhyAnswer;
@@ -23,8 +25,9 @@ export default function Chain({ answer, children, onRun, rewindOf }: Props) {
       {links.length > 0 && <Links answer={answer} />}
       {children}
       {listCauses(links).map((cause) => (
-        <Cause key={cause.text} text={cause.text} onRewind={rewindOf?.(cause)} />
+        <Cause key={cause.text} cause={cause} onRewind={rewindOf?.(cause)} />
       ))}
+      {answer.check && <Check check={answer.check} />}
       <Commands answer={answer} onRun={onRun} />
       {listLessons(links).map(({ title, url }) => (
         // A step link opens a lab of its own, even in this chapter, so it gets a tab of its own.
@@ -65,16 +68,26 @@ function Links({ answer: { links, outcome } }: Pick<Props, 'answer'>) {
   );
 }
 
-function Cause({ text, onRewind }: { text: string; onRewind: (() => void) | undefined }) {
+function Cause({ cause, onRewind }: { cause: WhyCause; onRewind: (() => void) | undefined }) {
+  const { standing, text } = cause;
   const name = `Rewind to just before this: ${splitCodeSpans(text).join('')}`;
   return (
     <p class="q-why-cause">
+      {standing && <strong key={standing}>{STANDINGS[standing]}</strong>}
       <PathText text={text} />{' '}
       {onRewind && (
         <button type="button" class="q-why-link" title={name} aria-label={name} onClick={onRewind}>
           Rewind
         </button>
       )}
+    </p>
+  );
+}
+
+function Check({ check: { state, text } }: { check: WhyCheck }) {
+  return (
+    <p class="q-why-check" data-state={state} aria-live="polite">
+      <PathText key={state} text={text} />
     </p>
   );
 }
