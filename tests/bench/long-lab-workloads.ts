@@ -29,4 +29,19 @@ function longLab(minutes: number, compare: NonNullable<Figure['compare']>): Work
   };
 }
 
-export const longLabWorkloads = [longLab(10, 'if-selected'), longLab(100, 'always')];
+function provedCause(minutes: number): Workload {
+  const id = `cause-${minutes}-min`;
+  const name = `a cause that Why? proves by replay, at minute ${minutes}`;
+  return {
+    id,
+    figures: [{ id, name, unit: 'ms', reading: 'time', pairsMax: 2, compare: 'if-selected' }],
+    measure: async () => (await import('./measures/proved-cause.ts')).provedCause(minutes),
+  };
+}
+
+export const longLabWorkloads = [
+  longLab(10, 'if-selected'),
+  longLab(100, 'always'),
+  provedCause(1),
+  provedCause(60),
+];

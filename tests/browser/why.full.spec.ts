@@ -42,7 +42,8 @@ test('a chapter explains a failed command, and rewinds to before its cause', asy
     await why.press('Enter');
     await expect(answer).toBeFocused();
     await expect(answer).toHaveAccessibleName(/^Why did etcdctl put a b fail/);
-    await expect(answer.locator('.q-why-cause')).toHaveText([/etcd-1/, /etcd-2/]);
+    await expect(answer.locator('.q-why-cause')).toHaveText([/^Cause.*etcd-1/, /^Cause.*etcd-2/]);
+    await expect(answer.locator('.q-why-check')).toContainText('works if either cause is left out');
     await expect(answer.getByText(/^Look for/).first()).toBeHidden();
     await expect(answer.getByRole('link').last()).toBeInViewport();
     await expect(lab.foot).toBeHidden();
@@ -172,6 +173,34 @@ async function checkPlaces(lab: LabPage): Promise<void> {
   await button(answer, 'Close').click();
   await page.setViewportSize(size);
 }
+
+test('a suspect is checked in a worker of its own, which ends with the answer', async ({
+  page,
+}) => {
+  const lab = new LabPage(page);
+  const answer = answerOf(page);
+  await lab.open('/playground/?topology=etcd-3');
+  for (const host of ['etcd-2', 'etcd-3']) await lab.shape(`power/${host}`).click();
+  await expect(lab.lab.locator('.q-narration')).toContainText(/fail/);
+  // The request is noted instead of sent, so the replay never ends by itself.
+  await page.evaluate(() => {
+    const { postMessage, terminate } = Worker.prototype;
+    Worker.prototype.postMessage = function (this: Worker, request: { type: string }) {
+      if (request.type !== 'experiment') return postMessage.call(this, request);
+      document.body.dataset['experiment'] = 'started';
+      this.terminate = () => {
+        document.body.dataset['experiment'] = 'ended';
+        terminate.call(this);
+      };
+    };
+  });
+  await button(lab.lab, 'Why?').click();
+  await expect(answer.locator('.q-why-cause')).toHaveText([/^Suspect/, /^Suspect/]);
+  await expect(answer.locator('.q-why-check')).toContainText('Replaying the lab');
+  await expect(page.locator('body')).toHaveAttribute('data-experiment', 'started');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('body')).toHaveAttribute('data-experiment', 'ended');
+});
 
 test('a phone shows a tall diagram whole, above an answer that scrolls', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

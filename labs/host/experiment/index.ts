@@ -53,7 +53,10 @@ export async function answerExperiment(
       else if (!loadedModules.has(step.value)) await supplyModule(parts.modules, step.value);
     }
   } catch (error) {
-    return withoutCheck(request.plan.answer, `The replay that checks this failed: ${String(error)}`);
+    return withoutCheck(
+      request.plan.answer,
+      `The replay that checks this failed: ${String(error)}`,
+    );
   }
 }
 

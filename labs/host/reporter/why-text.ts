@@ -1,6 +1,6 @@
 /* *Why?* as text, for terminal labs and transcripts. */
 import { formatTime } from '../../observers/why/finding.ts';
-import type { WhyAnswer } from '../protocol/protocol.ts';
+import type { WhyAnswer, WhyCause } from '../protocol/protocol.ts';
 
 const LABELS = { proved: 'Cause', trigger: 'Trigger', suspect: 'Suspect' };
 
@@ -21,13 +21,15 @@ export function formatMechanism({ asOfUs, links, summary }: WhyAnswer): string[]
 }
 
 export function formatCauses({ check, links, next, since, wouldStop }: WhyAnswer): string[] {
-  const causes = links
-    .flatMap((link) => link.causes ?? [])
-    .map(({ standing = 'proved', text }) => `${wouldStop ? 'Despite' : LABELS[standing]}: ${text}`);
+  const causes = links.flatMap((link) => link.causes ?? []);
+  const format = ({ standing = 'proved', text }: WhyCause): string =>
+    `${wouldStop ? 'Despite' : LABELS[standing]}: ${text}`;
+  const checked = causes.filter(({ standing }) => standing).sort((a, b) => a.atUs - b.atUs);
   return [
     ...(wouldStop && links.length > 0 ? [`What would stop it: ${wouldStop.text}`] : []),
-    ...causes,
+    ...checked.map(format),
     ...(check ? [`${check.state === 'proved' ? 'Checked' : 'Unproved'}: ${check.text}`] : []),
+    ...causes.filter(({ standing }) => !standing).map(format),
     ...next.map((text) => `Next: ${text}`),
     ...(since ? [since] : []),
   ];

@@ -19,7 +19,8 @@ import type { ScrubReply, ScrubRequest } from '../protocol/scrub.ts';
 /** Delays the prefetch, so that it doesn't slow down a command that was typed during boot. */
 const PREFETCH_AFTER_MS = 3_000;
 
-type WorkerRequest = LabRequest | TestRequest | DemoRequest | PrefetchRequest | ScrubRequest | ExperimentRequest;
+type WorkerRequest =
+  LabRequest | TestRequest | DemoRequest | PrefetchRequest | ScrubRequest | ExperimentRequest;
 
 /**
  * The subset of the worker scope used here. The project compiles with DOM types, not worker types.

@@ -20,14 +20,17 @@ interface Props extends Runner {
 /** An answer's numbered links, causes, commands and lessons, in its panel or in a debrief. */
 export default function Chain({ answer, children, onRun, rewindOf }: Props) {
   const { links } = answer;
+  const causes = listCauses(links);
+  const showCause = (cause: WhyCause) => (
+    <Cause key={cause.text} cause={cause} onRewind={rewindOf?.(cause)} />
+  );
   return (
     <div class="q-why-details">
       {links.length > 0 && <Links answer={answer} />}
       {children}
-      {listCauses(links).map((cause) => (
-        <Cause key={cause.text} cause={cause} onRewind={rewindOf?.(cause)} />
-      ))}
+      {causes.filter(({ standing }) => standing).map(showCause)}
       {answer.check && <Check check={answer.check} />}
+      {causes.filter(({ standing }) => !standing).map(showCause)}
       <Commands answer={answer} onRun={onRun} />
       {listLessons(links).map(({ title, url }) => (
         // A step link opens a lab of its own, even in this chapter, so it gets a tab of its own.

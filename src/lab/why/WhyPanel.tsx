@@ -16,6 +16,7 @@ import OutdatedNotice from './OutdatedNotice.tsx';
 import PathText from './PathText.tsx';
 import { revealChain } from './reveal-chain.ts';
 import { findRewindPoint } from './rewind-point.ts';
+import { useCheckedAnswer } from './use-checked-answer.ts';
 import { useHasChanged } from './use-has-changed.ts';
 import { usePlacement, type Placement } from './use-placement.ts';
 
@@ -33,11 +34,12 @@ interface Props {
 
 /** The answer to *Why?*, wherever it's asked. */
 export default function WhyPanel(props: Props) {
-  const { session, query } = props;
+  const { session, relay, query } = props;
   const element = useRef<HTMLElement>(null);
   const placement: Placement = isTextBeside.value ? 'text' : 'terminal';
   usePlacement(element, session, placement, query);
   const reply = session.why.reply.value;
+  const answer = useCheckedAnswer(session, relay);
   const back = session.words.steps.length > 0 ? 'Back to the lesson' : 'Back to the text';
   return (
     <section
@@ -55,11 +57,11 @@ export default function WhyPanel(props: Props) {
           {reply && query.atUs === undefined && <Age session={session} {...reply} />}
         </div>
         <OutdatedNotice session={session} />
-        <Lead query={query} answer={reply?.answer} />
-        {reply ? <Answer {...props} answer={reply.answer} /> : <Replaying session={session} />}
+        <Lead query={query} answer={answer} />
+        {answer ? <Answer {...props} answer={answer} /> : <Replaying session={session} />}
       </div>
       <div class="q-why-end">
-        <ScrollCue frame={element} content={reply} />
+        <ScrollCue frame={element} content={answer} />
       </div>
     </section>
   );

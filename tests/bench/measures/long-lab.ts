@@ -5,8 +5,8 @@ import type { Readings } from '../figure.ts';
 import { costOf, costOfAsync } from './cost.ts';
 import { heapUsed } from './heap.ts';
 
-const lesson = 'playground/stacked-3-2';
-const commands = [
+export const lesson = 'playground/stacked-3-2';
+export const commands = [
   'kubectl get nodes',
   'kubectl create deployment shop --image=nginx --replicas=4',
   'kubectl expose deployment shop --port=80',

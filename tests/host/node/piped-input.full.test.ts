@@ -39,6 +39,7 @@ test('controls take their turn between the commands', () => {
     'true\r\n',
   );
   expect(stdout).toMatch(/\nup\n[^]*lab> skip 30\n[^]*etcd-1 is powered off[^]*# false\n/);
+  expect(stdout).toMatch(/\n  Cause: .* powered off etcd-1\.\n  Checked: .*\n.*# false\n/);
   expect(status).toBe(0);
 });
 

@@ -81,7 +81,9 @@ const families: readonly Family[] = [
     subject: 'api',
     harms: [
       { line: '! stop cp-1 etcd' },
-      { line: `${ON_PLANE} sed -i s/127.0.0.1:2379/127.0.0.1:2378/ ${MANIFESTS}/kube-apiserver.yaml` },
+      {
+        line: `${ON_PLANE} sed -i s/127.0.0.1:2379/127.0.0.1:2378/ ${MANIFESTS}/kube-apiserver.yaml`,
+      },
       { line: `${ON_PLANE} iptables -A INPUT -p tcp --dport 6443 -j DROP` },
       { line: `${ON_PLANE} mv /etc/kubernetes/pki/sa.pub /root`, trigger: RESTART_API },
       {
@@ -105,7 +107,9 @@ const families: readonly Family[] = [
     subject: 'service/shop',
     harms: [
       { line: `${KUBECTL} set selector service shop app=other` },
-      { line: `${KUBECTL} patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'` },
+      {
+        line: `${KUBECTL} patch service shop -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'`,
+      },
       { line: `${KUBECTL} scale deployment shop --replicas=0` },
       { line: '! stop cp-1 kube-scheduler', trigger: REPLACE_PODS },
       { line: `${KUBECTL} create quota none --hard=pods=0`, trigger: REPLACE_PODS },
@@ -150,7 +154,9 @@ const HARMLESS = [
 
 export function makeStory(random: Random, seed: number): Story {
   const { before = [], harms, subject } = families[seed % families.length]!;
-  const chosen = [...new Set(Array.from({ length: random.pick([1, 1, 2]) }, () => random.pick(harms)))];
+  const chosen = [
+    ...new Set(Array.from({ length: random.pick([1, 1, 2]) }, () => random.pick(harms))),
+  ];
   const harmless = new Set(Array.from({ length: 4 }, () => random.pick(HARMLESS)));
 
   const lines: string[] = [];

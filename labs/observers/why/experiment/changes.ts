@@ -70,7 +70,9 @@ function describeRun({ argv = [], host }: Origin): string {
   const isShell = argv.length === 0 || isShellRun(argv);
   const line = [baseName(program), ...words].join(' ');
   // A container's ID is cut short, as in `crictl ps`.
-  const command = isShell ? 'a command' : quote(line.replace(/\b([\da-f]{13})[\da-f]{51}\b/g, '$1'));
+  const command = isShell
+    ? 'a command'
+    : quote(line.replace(/\b([\da-f]{13})[\da-f]{51}\b/g, '$1'));
   return `ran ${command}${host ? ` on ${host}` : ''}`;
 }
 
@@ -115,7 +117,8 @@ function noteWrite(key: string, origin: Change<'object'>): NotedChange | undefin
   const startsPods = isUpdate ? isRollout(before, object) : isDeletion && object.kind === 'Pod';
   return {
     origin,
-    did: describeWrite(isDeletion ? { ...origin, what: { before, after: undefined } } : origin)!.did,
+    did: describeWrite(isDeletion ? { ...origin, what: { before, after: undefined } } : origin)!
+      .did,
     kind: startsPods ? 'restart' : 'edit',
     scopes: [API_SCOPE],
     target: `${object.kind}/${object.metadata.name}`,
@@ -130,7 +133,8 @@ const contentOf = (object: KubeObject): object => ({ ...object, metadata: null, 
 function isRollout(before: KubeObject, after: KubeObject): boolean {
   const [old, now] = [templateOf(before), templateOf(after)];
   if (!old || !now || after.kind === 'Pod') return false;
-  const replicasOf = ({ spec }: KubeObject): number => (spec as { replicas?: number }).replicas ?? 0;
+  const replicasOf = ({ spec }: KubeObject): number =>
+    (spec as { replicas?: number }).replicas ?? 0;
   const isRestarted = !isSame(old.metadata?.annotations ?? {}, now.metadata?.annotations ?? {});
   return isSame(old.spec, now.spec) && (isRestarted || replicasOf(after) > replicasOf(before));
 }

@@ -10,7 +10,7 @@ import { keyOf, keyOfObject, sourceOf } from '../blame/objects.ts';
 import { explain, isFailure } from '../index.ts';
 import { worldOf, type Run } from '../past/timeline.ts';
 import { currentNamespace } from '../rules/kubeconfigs.ts';
-import { inquire } from '../subjects.ts';
+import { inquire, type Inquiry } from '../subjects.ts';
 import type { WhyAnswer, WhyCause, WhyQuery } from '../why-shape.ts';
 import type { World } from '../world.ts';
 import type { Plan } from './experiment-shape.ts';
@@ -37,7 +37,9 @@ export function planExperiment(lab: Run, answer: WhyAnswer, inputs: Inputs): Pla
   if (!subject) return undefined;
 
   const inquiry = inquire(world, subject);
-  const object = typeof inquiry === 'string' ? undefined : inquiry.object;
+  const { goneKey, object }: Partial<Inquiry> = typeof inquiry === 'string' ? {} : inquiry;
+  // Who deleted an object is on record.
+  if (goneKey) return undefined;
   const places = answer.links
     .flatMap(({ otherPlaces = [], place = '' }) => [place, ...otherPlaces])
     .concat(subject.subject, object ? `${object.kind}/${object.metadata.name}` : [])

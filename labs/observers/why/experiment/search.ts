@@ -99,7 +99,8 @@ class Search {
     const { suspects } = this.#plan;
     const cured = this.#soleCure;
     if (cured === undefined) return;
-    const isPair = (edit: number, restart: number): boolean => isLoadedBy(this.#plan, edit, restart);
+    const isPair = (edit: number, restart: number): boolean =>
+      isLoadedBy(this.#plan, edit, restart);
     const all = [...suspects.keys()];
     const restart = all.find((at) => isPair(cured, at));
     if (restart !== undefined) yield* this.#try([restart]);

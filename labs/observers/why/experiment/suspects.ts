@@ -44,7 +44,9 @@ export function listSuspects(world: World, inputs: Inputs, focus: Focus): Suspec
     .flatMap(([input, own]) =>
       input === undefined || inputs.isInteractive(input) ? { changes: own } : splitLine(own),
     )
-    .filter((part) => !focus.key || part.changes.every(({ createdKey }) => createdKey !== focus.key))
+    .filter(
+      (part) => !focus.key || part.changes.every(({ createdKey }) => createdKey !== focus.key),
+    )
     .sort((a, b) => a.changes[0]!.origin.number - b.changes[0]!.origin.number)
     .map((part) => toSuspect(world, part, inputs, focus));
 }

@@ -17,7 +17,7 @@ const NAMES: Readonly<Record<string, string>> = {
 
 /** What to show while the replays run. */
 export function beforeCheck({ answer }: Plan): WhyAnswer {
-  return asUnproved(answer, { state: 'running', text: 'Replaying the lab to check the cause…' });
+  return asUnproved(answer, { state: 'running', text: 'Replaying the lab to test for the cause…' });
 }
 
 /** @param reason A sentence that says why there were no replays. */
@@ -124,7 +124,8 @@ function describeMisses({ answer, proposed }: Plan, trials: readonly Trial[], su
   if (isRuledOut) {
     return `In a replay of this lab, ${subject} also fails without ${changes}, so something else is wrong.`;
   }
-  if (count > 0) return `Replays of this lab couldn’t show that ${subject} works without ${changes}.`;
+  if (count > 0)
+    return `Replays of this lab couldn’t show that ${subject} works without ${changes}.`;
   return `Leaving out the likeliest changes didn’t make ${subject} work in a replay.`;
 }
 
@@ -150,7 +151,10 @@ function withCauses(
   const links = answer.links.map((link, at): WhyLink => {
     if (link.isSeparate) return link;
     const { causes: given = [], ...rest } = link;
-    const causes = [...given.flatMap((cause) => restate(cause) ?? []), ...(at === end ? found : [])];
+    const causes = [
+      ...given.flatMap((cause) => restate(cause) ?? []),
+      ...(at === end ? found : []),
+    ];
     return causes.length > 0 ? { ...rest, causes } : rest;
   });
   // The check says whether there's a cause.

@@ -1,0 +1,101 @@
+/* The kinds of change that a replay can leave out. why-checked.txt has the wording. */
+import { expect, test, vi } from 'vitest';
+import { answerExperiment } from '../../labs/host/experiment/index.ts';
+import { parts } from '../../labs/host/parts.ts';
+import { formatCauses } from '../../labs/host/reporter/why-text.ts';
+import { codeFor } from '../incidents/attempt.ts';
+import { allCauses } from '../incidents/causes.ts';
+import { LabDriver } from '../transcripts/lab-driver.ts';
+import { LabHarness } from './lab-harness.ts';
+
+function play(...lines: string[]): LabDriver {
+  const lab = new LabDriver();
+  for (const line of lines) lab.run(line);
+  return lab;
+}
+
+const check = (lab: LabDriver, subject: string): string[] =>
+  formatCauses(lab.check(lab.why({ subject })));
+
+test('one program of a line, and the live lab is untouched', () => {
+  const lab = play(
+    '! open playground/stacked-1-2',
+    '$ kubectl create deployment shop --image=nginx; kubectl expose deployment shop --port=80; sleep 9; kubectl label service shop a=b; kubectl set selector service shop app=x; sleep 3',
+  );
+  const before = lab.session.recording(0);
+  expect(check(lab, 'service/shop')).toEqual([
+    expect.stringMatching(/^Cause: .* set the selector/),
+    expect.stringMatching(/^Checked: /),
+  ]);
+  expect(lab.session.recording(0)).toEqual(before);
+});
+
+test('an editor, with the keys that were typed into it', () => {
+  const lab = play('! open playground/etcd-3', '$ ssh etcd-1');
+  const keys = ['nano /etc/systemd/system/etcd.service\r', '[Service]\rExecStartPre=/bin/false\r'];
+  for (const text of [...keys, '\x0f', '\r', '\x18']) {
+    lab.session.input({ type: 'type', terminal: 'workstation', text });
+    lab.run('! wait 1s');
+  }
+  for (const line of ['$ systemctl daemon-reload', '$ systemctl restart etcd']) lab.run(line);
+  expect(check(lab, 'etcd-1/etcd')).toEqual([
+    expect.stringMatching(/^Cause: .*etcd\.service/),
+    expect.stringMatching(/^Trigger: .*systemctl restart etcd/),
+    expect.stringMatching(/^Checked: /),
+  ]);
+});
+
+test('an edited rule', () => {
+  const lab = play('! open playground/etcd-3');
+  const text = 'export function quorum(members: number) { return members; }\n';
+  const path = '/root/rules/quorum.ts';
+  lab.session.input({ type: 'write-file', machine: 'workstation', path, text });
+  for (const line of ['! wait 5s', '! power-off etcd-3', '! wait 10s']) lab.run(line);
+  expect(check(lab, 'etcd').slice(0, 3)).toEqual([
+    expect.stringMatching(/^Cause: .*quorum\.ts/),
+    expect.stringMatching(/^Cause: .*powered off etcd-3/),
+    expect.stringMatching(/^Checked: /),
+  ]);
+});
+
+test('an incident’s injection, but only once its solution is shown', async () => {
+  const lab = new LabHarness();
+  const { incident, index } = allCauses.find(({ name }) => name.endsWith('/stale-hosts-entry'))!;
+  await lab.open({ lesson: `incident/${incident.id}/${codeFor(incident, index)}` });
+  const ask = () => {
+    lab.send({ type: 'why', query: { subject: 'cluster' } });
+    return lab.all('why').at(-1)!;
+  };
+  expect(ask()).toEqual({ type: 'why', answer: expect.objectContaining({ outcome: 'refused' }) });
+
+  lab.send({ type: 'type', terminal: 'workstation', text: 'incident solution\r' });
+  lab.pass(1_000);
+  const { answer, experiment } = ask();
+  expect(formatCauses(answer)[0]).toMatch(/^Suspect: Before you were paged/);
+  const checked = formatCauses(await answerExperiment(experiment!, parts));
+  expect(checked[0]).toMatch(/^Cause: Before you were paged/);
+  expect(checked).toContainEqual(expect.stringMatching(/^Checked: /));
+});
+
+test('a cancelled experiment stops, and one that can’t run leaves suspects', async () => {
+  const lab = new LabHarness();
+  await lab.open({ lesson: 'playground/etcd-3' });
+  lab.send({ type: 'fault', fault: { kind: 'power-off', machine: 'etcd-1' } });
+  lab.send({ type: 'why', query: { subject: 'etcd-1' } });
+  const { experiment } = lab.all('why')[0]!;
+  const onCancelled = vi.fn();
+  void answerExperiment(experiment!, parts, AbortSignal.abort()).then(onCancelled);
+  const { check: finished } = await answerExperiment(
+    experiment!,
+    parts,
+    new AbortController().signal,
+  );
+  expect(finished?.state).toBe('proved');
+  expect(onCancelled).not.toHaveBeenCalled();
+
+  const failed = await answerExperiment({ ...experiment!, lesson: 'none' }, parts);
+  expect(formatCauses(failed)).toEqual([
+    expect.stringMatching(/^Suspect: /),
+    expect.stringMatching(/^Unproved: The replay that checks this failed/),
+  ]);
+});
