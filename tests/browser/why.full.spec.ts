@@ -43,7 +43,7 @@ test('a chapter explains a failed command, and rewinds to before its cause', asy
     await expect(answer).toBeFocused();
     await expect(answer).toHaveAccessibleName(/^Why did etcdctl put a b fail/);
     await expect(answer.locator('.q-why-cause')).toHaveText([/^Cause.*etcd-1/, /^Cause.*etcd-2/]);
-    await expect(answer.locator('.q-why-check')).toContainText('works if either cause is left out');
+    await expect(answer.locator('.q-why-proof')).toContainText('works if either cause is left out');
     await expect(answer.getByText(/^Look for/).first()).toBeHidden();
     await expect(answer.getByRole('link').last()).toBeInViewport();
     await expect(lab.foot).toBeHidden();
@@ -196,7 +196,7 @@ test('a suspect is checked in a worker of its own, which ends with the answer', 
   });
   await button(lab.lab, 'Why?').click();
   await expect(answer.locator('.q-why-cause')).toHaveText([/^Suspect/, /^Suspect/]);
-  await expect(answer.locator('.q-why-check')).toContainText('Replaying the lab');
+  await expect(answer.locator('.q-why-proof')).toContainText('Replaying the lab');
   await expect(page.locator('body')).toHaveAttribute('data-experiment', 'started');
   await page.keyboard.press('Escape');
   await expect(page.locator('body')).toHaveAttribute('data-experiment', 'ended');

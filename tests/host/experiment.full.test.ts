@@ -32,8 +32,8 @@ test('one program of a line, and the live lab is untouched', () => {
 
 test('an editor, with the keys that were typed into it', () => {
   const lab = play('! open playground/etcd-3', '$ ssh etcd-1');
-  const keys = ['nano /etc/systemd/system/etcd.service\r', '[Service]\rExecStartPre=/bin/false\r'];
-  for (const text of [...keys, '\x0f', '\r', '\x18']) {
+  const keys = ['vi /etc/systemd/system/etcd.service\r', 'Go[Service]\rExecStart=\rExecStart=/bin/false\x1b'];
+  for (const text of [...keys, ':wq\r']) {
     lab.session.input({ type: 'type', terminal: 'workstation', text });
     lab.run('! wait 1s');
   }

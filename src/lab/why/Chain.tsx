@@ -89,7 +89,7 @@ function Cause({ cause, onRewind }: { cause: WhyCause; onRewind: (() => void) | 
 
 function Check({ check: { state, text } }: { check: WhyCheck }) {
   return (
-    <p class="q-why-check" data-state={state} aria-live="polite">
+    <p class="q-why-proof" data-state={state} aria-live="polite">
       <PathText key={state} text={text} />
     </p>
   );

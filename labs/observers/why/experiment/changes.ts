@@ -29,7 +29,8 @@ const BYPRODUCTS = /\/\.(bash_history|viminfo|lesshst|ssh\/known_hosts|kube\/cac
 const SCRATCH = /^\/(tmp|var\/tmp|home|root(?!\/(\.kube|rules)\b))\b/;
 /** Every run of an administrator's tool is noted, including those that only read. */
 const READS = /^(get|status|health|hashkv|list|watch|version|plan|check-expiration|--help)$/;
-const RESTARTS = /^(start|restart|reboot|SIGHUP|SIGINT|SIGTERM|SIGKILL)$/;
+/** systemd follows a SIGTERM with a SIGCONT. */
+const RESTARTS = /^(start|restart|reboot|SIGHUP|SIGINT|SIGTERM|SIGKILL|SIGCONT)$/;
 
 /** Oldest first. It leaves out the lab's own checks. */
 export function listChanges(world: World): NotedChange[] {
