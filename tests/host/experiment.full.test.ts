@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { answerExperiment } from '../../labs/host/experiment/index.ts';
 import { parts } from '../../labs/host/parts.ts';
 import { formatCauses } from '../../labs/host/reporter/why-text.ts';
+import { pathOfRule } from '../../labs/rules/index.ts';
 import { codeFor } from '../incidents/attempt.ts';
 import { allCauses } from '../incidents/causes.ts';
 import { LabDriver } from '../transcripts/lab-driver.ts';
@@ -32,7 +33,10 @@ test('one program of a line, and the live lab is untouched', () => {
 
 test('an editor, with the keys that were typed into it', () => {
   const lab = play('! open playground/etcd-3', '$ ssh etcd-1');
-  const keys = ['vi /etc/systemd/system/etcd.service\r', 'Go[Service]\rExecStart=\rExecStart=/bin/false\x1b'];
+  const keys = [
+    'vi /etc/systemd/system/etcd.service\r',
+    'Go[Service]\rExecStart=\rExecStart=/bin/false\x1b',
+  ];
   for (const text of [...keys, ':wq\r']) {
     lab.session.input({ type: 'type', terminal: 'workstation', text });
     lab.run('! wait 1s');
@@ -48,7 +52,7 @@ test('an editor, with the keys that were typed into it', () => {
 test('an edited rule', () => {
   const lab = play('! open playground/etcd-3');
   const text = 'export function quorum(members: number) { return members; }\n';
-  const path = '/root/rules/quorum.ts';
+  const path = pathOfRule('quorum');
   lab.session.input({ type: 'write-file', machine: 'workstation', path, text });
   for (const line of ['! wait 5s', '! power-off etcd-3', '! wait 10s']) lab.run(line);
   expect(check(lab, 'etcd').slice(0, 3)).toEqual([

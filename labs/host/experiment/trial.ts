@@ -111,8 +111,8 @@ function* repeatInputs(
     yield* sampleUpTo(atUs, index);
     yield* advance(session, atUs + lateUs);
     const hasPrompt = (): boolean => input.type !== 'type' || session.hasPrompt(input.terminal);
-    const deadlineUs = session.nowUs + PROMPT_WAIT_US;
-    while (isAtPrompt && !hasPrompt() && session.nowUs < deadlineUs) {
+    const deadlineUs = session.nowUs + (isAtPrompt ? PROMPT_WAIT_US : 0);
+    while (!hasPrompt() && session.nowUs < deadlineUs) {
       yield* advance(session, session.nowUs + POLL_US);
     }
     lateUs = session.nowUs - atUs;

@@ -13,7 +13,7 @@ import { makeStory } from './random-blame.ts';
 
 const withoutCauses = (answer: WhyAnswer): WhyAnswer => ({
   ...answer,
-  links: answer.links.map(({ causes: _, ...link }) => link),
+  links: answer.links.map((link) => ({ ...link, causes: [] })),
 });
 
 /** @returns Whether a harmful change was proved to be the cause. */

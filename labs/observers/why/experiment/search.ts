@@ -89,7 +89,7 @@ class Search {
     const later = [...suspects.keys()].filter(
       (at) => !proposed.includes(at) && buildsOn(this.#plan, at, cured),
     );
-    for (const at of later.reverse().slice(0, LATER_EDITS_MAX)) {
+    for (const at of later.toReversed().slice(0, LATER_EDITS_MAX)) {
       if ((yield* this.#try([at]))?.outcome === 'works') return;
     }
   }
@@ -104,7 +104,8 @@ class Search {
     const all = [...suspects.keys()];
     const restart = all.find((at) => isPair(cured, at));
     if (restart !== undefined) yield* this.#try([restart]);
-    for (const edit of all.filter((at) => isPair(at, cured) && !suspects[at]!.isMinor).reverse()) {
+    const edits = all.filter((at) => isPair(at, cured) && !suspects[at]!.isMinor);
+    for (const edit of edits.toReversed()) {
       if ((yield* this.#try([edit]))?.outcome === 'works') return;
     }
   }
