@@ -6,6 +6,7 @@ import { formatCauses } from '../../labs/host/reporter/why-text.ts';
 import { pathOfRule } from '../../labs/rules/index.ts';
 import { codeFor } from '../incidents/attempt.ts';
 import { allCauses } from '../incidents/causes.ts';
+import { sampled } from '../sampling.ts';
 import { LabDriver } from '../transcripts/lab-driver.ts';
 import { LabHarness } from './lab-harness.ts';
 
@@ -29,6 +30,31 @@ test('one program of a line, and the live lab is untouched', () => {
     expect.stringMatching(/^Checked: /),
   ]);
   expect(lab.session.recording(0)).toEqual(before);
+});
+
+test('a redirection, apart from the restart on its line', () => {
+  const lab = play(
+    '! open playground/etcd-3',
+    '$ ssh etcd-1 "sed -i s/--name/--nom/ /etc/systemd/system/etcd.service; systemctl daemon-reload"',
+    '$ ssh etcd-1 "echo 10.9.9.9 spare >> /etc/hosts; systemctl restart etcd"',
+  );
+  expect(check(lab, 'etcd-1/etcd')).toEqual([
+    expect.stringMatching(/^Cause: .*--nom/),
+    expect.stringMatching(/^Trigger: .* you ran `systemctl restart etcd` on etcd-1\.$/),
+    expect.stringMatching(/^Checked: /),
+  ]);
+});
+
+sampled(test)('a change whose undo then has nothing to undo', () => {
+  const lab = play(
+    '! open playground/stacked-1-2',
+    '$ ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /tmp; sleep 40',
+    '$ ssh cp-1 mv /tmp/etcd.yaml /etc/kubernetes/manifests',
+  );
+  expect(check(lab, 'api').slice(0, 2)).toEqual([
+    expect.stringMatching(/^Cause: .* moved `.etc.kubernetes.manifests.etcd/),
+    expect.stringMatching(/^Checked: /),
+  ]);
 });
 
 test('an editor, with the keys that were typed into it', () => {

@@ -53,7 +53,7 @@ export class Host {
   /** When the host last lost power. */
   lostPowerUs: number | undefined;
   bootCount = 0;
-  /** Set only in a replay that leaves out a command, which then succeeds without doing anything. */
+  /** Set only in a replay without a command, or a redirection `['>', PATH]`. It does nothing. */
   isOmitted: ((argv: readonly string[]) => boolean) | undefined;
   protected nextPid = 1;
 

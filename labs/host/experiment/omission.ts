@@ -4,6 +4,8 @@ import type { Suspect } from '../../observers/why/experiment/experiment-shape.ts
 import type { Input, RecordedInput } from '../protocol/protocol.ts';
 import { listKeysAfter } from './prepare.ts';
 
+type Program = NonNullable<Suspect['program']>;
+
 const CTRL_C = '\x03';
 
 export class Omission {
@@ -13,8 +15,9 @@ export class Omission {
   readonly #lines: ReadonlySet<number>;
   /** What was typed into the programs that those would have started. */
   readonly #keys: ReadonlySet<number>;
-  /** The runs of each program that are still to be left out, once its line has been entered. */
-  readonly #runsLeft = new Map<NonNullable<Suspect['program']>, number>();
+  /** The programs of the line that each terminal is running. */
+  readonly #running = new Map<string, readonly Program[]>();
+  readonly #unseen: Set<Program>;
 
   constructor(
     cluster: Cluster,
@@ -29,15 +32,15 @@ export class Omission {
     // A line that was typed ahead is a change of its own.
     const keys = lines.flatMap((line) => listKeysAfter(record, line));
     this.#keys = new Set(keys.filter((at) => !suspects.some(({ input }) => input === at)));
-    for (const { program } of omitted) {
-      const machine = program && cluster.machines.get(program.host);
-      if (machine) machine.isOmitted = (argv) => this.#takeRun(machine.name, argv);
+    this.#unseen = new Set(omitted.flatMap(({ program }) => program ?? []));
+    for (const { host } of this.#unseen) {
+      cluster.machine(host).isOmitted = (argv) => this.#isOmitted(host, argv);
     }
   }
 
   /** False if a program that had to be left out never started as it did in the lab. */
   get isComplete(): boolean {
-    return [...this.#runsLeft.values()].every((runs) => runs === 0);
+    return this.#unseen.size === 0;
   }
 
   omitsLine(index: number): boolean {
@@ -45,23 +48,24 @@ export class Omission {
   }
 
   /** Call it for each input in turn, and repeat what it returns. */
-  rewrite({ input }: RecordedInput, index: number, hasPrompt: boolean): Input {
-    for (const { input: line, program } of this.#omitted) {
-      if (program && line === index) this.#runsLeft.set(program, program.runs);
+  rewrite({ input, isAtPrompt }: RecordedInput, index: number, hasPrompt: boolean): Input {
+    const isLeftOut = this.#lines.has(index) || this.#keys.has(index);
+    if (input.type !== 'type') {
+      return isLeftOut ? { type: 'type', terminal: this.#workstation, text: '' } : input;
     }
-    if (!this.#lines.has(index) && !this.#keys.has(index)) return input;
-    if (input.type !== 'type') return { type: 'type', terminal: this.#workstation, text: '' };
+    const own = this.#omitted.filter((suspect) => suspect.input === index);
+    const earlier = isAtPrompt ? [] : (this.#running.get(input.terminal) ?? []);
+    this.#running.set(input.terminal, [...earlier, ...own.flatMap(({ program }) => program ?? [])]);
+    if (!isLeftOut) return input;
     // Earlier inputs may have typed most of the line.
     return { ...input, text: hasPrompt && this.#lines.has(index) ? CTRL_C : '' };
   }
 
-  #takeRun(host: string, argv: readonly string[]): boolean {
-    for (const [program, runs] of this.#runsLeft) {
-      if (runs === 0 || program.host !== host || program.argv.join('\0') !== argv.join('\0'))
-        continue;
-      this.#runsLeft.set(program, runs - 1);
-      return true;
-    }
-    return false;
+  #isOmitted(host: string, argv: readonly string[]): boolean {
+    const program = [...this.#running.values()]
+      .flat()
+      .find((omitted) => omitted.host === host && omitted.argv.join('\0') === argv.join('\0'));
+    if (program) this.#unseen.delete(program);
+    return program !== undefined;
   }
 }

@@ -53,7 +53,11 @@ export function* runTrial(
     answer = ask();
   }
 
-  const lines = plan.suspects.flatMap(({ input }) => input ?? []);
+  const gone = omitted.flatMap((at) => plan.suspects[at]!.changes);
+  // A repair may fail where there's nothing to repair.
+  const lines = plan.suspects.flatMap(({ input, undoes }) =>
+    undoes?.every((change) => gone.includes(change)) ? [] : (input ?? []),
+  );
   const kept = lines.filter((line) => !omission.omitsLine(line));
   const isComparable =
     omission.isComplete && kept.every((line) => endsAsWell(record, session.record, line));

@@ -195,7 +195,7 @@ function nameActor({ by, kubeadm }: Origin): string {
 export function describeCause(world: World, cause: Cause): WhyCause {
   const clause = clauseOf(world, cause);
   if (!cause.origin) return { text: `${capitalize(clause)}.`, atUs: 0 };
-  const { argv = [], atUs, host, input } = cause.origin;
+  const { argv = [], atUs, host, input, number } = cause.origin;
   // An incident's timeline counts from the page, and not from the lab's start.
   const isBeforePage = world.isIncident && cause.origin.by === 'setup';
   const [program = '', ...words] = argv;
@@ -215,6 +215,7 @@ export function describeCause(world: World, cause: Cause): WhyCause {
   return {
     text: `${isBeforePage ? 'Before you were paged' : `At ${formatTime(atUs)}`}, ${clause}.`,
     atUs,
+    change: number,
     ...(isShown && { command: { host, line } }),
     ...(input !== undefined && { input }),
   };

@@ -82,6 +82,8 @@ export interface WhyCause {
   readonly command?: { readonly host: string; readonly line: string };
   /** The index in the record of the reader's input. Absent if the reader didn't do it. */
   readonly input?: number;
+  /** Its number in the log of changes, which tells those of one input apart. */
+  readonly change?: number;
   /** Set by the answer's `check`. A 'trigger' is a restart that brought a fault out. */
   readonly standing?: 'proved' | 'trigger' | 'suspect';
 }

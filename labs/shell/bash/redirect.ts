@@ -1,5 +1,6 @@
 import type { Redirection } from 'unbash';
 import { LimitError, Stream, type Task } from '../../cluster/kernel/index.ts';
+import { resolvePath } from '../../cluster/machine/path.ts';
 import {
   openErrorText,
   OPEN_FILES_MAX,
@@ -85,7 +86,9 @@ function* openOne(
   }
   const isBoth = operator.startsWith('&>') || (operator === '>&' && named === undefined);
   const how = isInput ? 'read' : /^(>>|&>>|<>)$/.test(operator) ? 'append' : 'write';
-  const stream = openFile(shell.process, target, how);
+  const { cwd, host } = shell.process;
+  const isOmitted = !isInput && host.isOmitted?.(['>', resolvePath(cwd, target)]);
+  const stream = openFile(shell.process, isOmitted ? '/dev/null' : target, how);
   if (typeof stream === 'string') return `${target}: ${openErrorText(target, stream)}`;
   if (!isInput) yield* warnOfKernelParameter(shell.process, target);
   return isBoth ? put(stream, 1, 2) : put(stream, descriptor);

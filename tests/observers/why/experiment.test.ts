@@ -24,7 +24,8 @@ function conclude({ changes, faults, proposed = '', unclear }: Case) {
   const suspects = names.map((name, input): Suspect => ({
     input,
     beforeUs: input,
-    timesUs: [input + 1],
+    changes: [input],
+    blamedAs: proposed.split(' ').includes(name) ? [name] : [],
     cause: { text: name, atUs: input + 1, input },
     kind: (['edit', 'restart'] as const).find((kind) => name.startsWith(kind)) ?? 'other',
     scopes: ['cp-1'],

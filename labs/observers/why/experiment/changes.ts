@@ -20,6 +20,8 @@ export interface NotedChange {
   readonly isMinor?: boolean;
   /** The etcd key of the object that it created. */
   readonly createdKey?: string;
+  /** The number of the change before it, if it brought back exactly what that one replaced. */
+  readonly undoes?: number | undefined;
 }
 
 export const API_SCOPE = 'api';
@@ -53,7 +55,7 @@ export function listChanges(world: World): NotedChange[] {
     .filter(({ argv = [] }) => !argv.some((word) => READS.test(word)))
     .map((change) => ran(change, baseName(change.argv![0]!) === 'crictl' ? 'restart' : 'other'));
   const objects = [...changes.read('object')].flatMap(([key, list]) =>
-    list.flatMap((change) => noteWrite(key, change) ?? []),
+    list.flatMap((change, at) => noteWrite(key, change, list[at - 1]) ?? []),
   );
   const effects = [...listFileEdits(world), ...actions, ...commands, ...objects];
   return [
@@ -90,9 +92,11 @@ function listFileEdits(world: World): NotedChange[] {
       .map((edit) => [edit.change, edit]),
   );
   return notes.flatMap(([target, list]) =>
-    list.map((origin): NotedChange => {
+    list.map((origin, at): NotedChange => {
       const host = target.split(':')[0]!;
       const edit = edits.get(origin);
+      const previous = edits.get(list[at - 1]!);
+      const isUndo = edit && previous && edit.after === previous.before;
       const isRewritten = edit?.before !== undefined && edit.after !== undefined;
       const isComment = isRewritten && diffLines(edit).flat().length === 0;
       return {
@@ -101,15 +105,20 @@ function listFileEdits(world: World): NotedChange[] {
         kind: 'edit',
         scopes: [host],
         target,
+        undoes: isUndo ? previous.change.number : undefined,
         isMinor: !edit || isComment || SCRATCH.test(pathOf(target)),
       };
     }),
   );
 }
 
-const pathOf = (target: string): string => target.slice(target.indexOf(':') + 1);
+export const pathOf = (target: string): string => target.slice(target.indexOf(':') + 1);
 
-function noteWrite(key: string, origin: Change<'object'>): NotedChange | undefined {
+function noteWrite(
+  key: string,
+  origin: Change<'object'>,
+  previous?: Change<'object'>,
+): NotedChange | undefined {
   const { after, before } = origin.what;
   const object = after ?? before;
   if (!object) return undefined;
@@ -124,6 +133,7 @@ function noteWrite(key: string, origin: Change<'object'>): NotedChange | undefin
     scopes: [API_SCOPE],
     target: `${object.kind}/${object.metadata.name}`,
     isMinor: isUpdate && isSame(contentOf(before), contentOf(object)),
+    undoes: isDeletion && previous && !previous.what.before ? previous.number : undefined,
     ...(!before && { createdKey: key }),
   };
 }

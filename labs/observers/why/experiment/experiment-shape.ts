@@ -5,12 +5,16 @@ import type { WhyAnswer, WhyCause, WhyQuery } from '../why-shape.ts';
 export interface Suspect {
   /** Its index in the record. Absent for an incident's injection. */
   readonly input?: number;
-  /** The program that made the change. Without one, the whole input is left out. */
-  readonly program?: { readonly host: string; readonly argv: readonly string[]; runs: number };
+  /** The program that made the change, or `['>', PATH]`. Without one, it's the whole input. */
+  readonly program?: { readonly host: string; readonly argv: readonly string[] };
   /** The last moment at which the change can't have had an effect. */
   readonly beforeUs: number;
-  /** When each of its writes was noted, which is how a rule's cause is matched to it. */
-  readonly timesUs: readonly number[];
+  /** Its numbers in the log of changes. */
+  readonly changes: readonly number[];
+  /** Set if all that it did was to take these changes back. */
+  readonly undoes?: readonly number[];
+  /** The text of each of the rules' causes that names it. */
+  readonly blamedAs: readonly string[];
   /** What to say if no rule describes it. */
   readonly cause: WhyCause;
   /** An 'edit' can lie unused until a 'restart' in its scope loads it. */

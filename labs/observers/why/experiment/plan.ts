@@ -14,7 +14,7 @@ import { inquire, type Inquiry } from '../subjects.ts';
 import type { WhyAnswer, WhyCause, WhyQuery } from '../why-shape.ts';
 import type { World } from '../world.ts';
 import type { Plan } from './experiment-shape.ts';
-import { isNamedBy, listSuspects, type Inputs } from './suspects.ts';
+import { listSuspects, type Inputs } from './suspects.ts';
 
 /** Besides those that the rules propose. A replay asks about the subject before each. */
 const SUSPECTS_MAX = 30;
@@ -47,17 +47,11 @@ export function planExperiment(lab: Run, answer: WhyAnswer, inputs: Inputs): Pla
     .filter((place) => place !== '')
     .map((place) => place.toLowerCase());
   const key = object && keyOfObject(object);
-  const all = listSuspects(world, inputs, { endUs, key, places: new Set(places) });
-
-  // A program is listed apart from its line if it can be, and that's the better experiment.
-  const blamed = causesIn(answer).map((cause) => {
-    const named = all.filter((suspect) => isNamedBy(suspect, cause));
-    return named.find(({ program }) => program) ?? named[0];
-  });
-  const suspects = all.filter(
-    (suspect, at) => at >= all.length - SUSPECTS_MAX || blamed.includes(suspect),
+  const focus = { endUs, key, places: new Set(places), causes: causesIn(answer) };
+  const suspects = listSuspects(world, inputs, focus).filter(
+    ({ blamedAs }, at, all) => at >= all.length - SUSPECTS_MAX || blamedAs.length > 0,
   );
-  const proposed = suspects.flatMap((suspect, at) => (blamed.includes(suspect) ? at : []));
+  const proposed = suspects.flatMap(({ blamedAs }, at) => (blamedAs.length > 0 ? at : []));
   return suspects.length > 0 ? { answer, subject, endUs, suspects, proposed } : undefined;
 }
 

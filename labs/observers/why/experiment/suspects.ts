@@ -1,10 +1,10 @@
 /* Groups the noted changes into the smallest parts that a replay can leave out. */
 import { MILLISECOND } from '../../../cluster/kernel/index.ts';
 import { describeCause } from '../answer.ts';
-import { formatList } from '../finding.ts';
+import { formatList, present } from '../finding.ts';
 import type { WhyCause } from '../why-shape.ts';
 import type { World } from '../world.ts';
-import { isShellRun, listChanges, type NotedChange } from './changes.ts';
+import { isShellRun, listChanges, pathOf, type NotedChange } from './changes.ts';
 import type { Suspect } from './experiment-shape.ts';
 
 /** An API write is noted a little after etcd has stored it. */
@@ -26,6 +26,8 @@ export interface Focus {
   readonly places: ReadonlySet<string>;
   /** The subject's etcd key. Without its creation, there would be nothing to ask about. */
   readonly key: string | undefined;
+  /** What the rules blame. */
+  readonly causes: readonly WhyCause[];
 }
 
 interface Part {
@@ -40,45 +42,58 @@ export function listSuspects(world: World, inputs: Inputs, focus: Focus): Suspec
     ({ origin: { atUs, by } }) =>
       atUs <= focus.endUs && (by === 'reader' || (by === 'setup' && atUs >= injectedUs)),
   );
-  return [...groupBy(changes, ({ origin }) => origin.input)]
+  const parts = [...groupBy(changes, ({ origin }) => origin.input)]
     .flatMap(([input, own]) =>
       input === undefined || inputs.isInteractive(input) ? { changes: own } : splitLine(own),
     )
-    .filter(
-      (part) => !focus.key || part.changes.every(({ createdKey }) => createdKey !== focus.key),
-    )
-    .sort((a, b) => a.changes[0]!.origin.number - b.changes[0]!.origin.number)
-    .map((part) => toSuspect(world, part, inputs, focus));
+    .sort((a, b) => a.changes[0]!.origin.number - b.changes[0]!.origin.number);
+  const createsSubject = (part: Part): boolean =>
+    part.changes.some(({ createdKey }) => createdKey !== undefined && createdKey === focus.key);
+  const blamed = groupBy(focus.causes, (cause) => findPart(parts, cause));
+  return parts
+    .filter((part) => !createsSubject(part))
+    .map((part) => ({
+      ...toSuspect(world, part, inputs, focus),
+      blamedAs: (blamed.get(part) ?? []).map(({ text }) => text),
+    }));
 }
 
-/** Whether this is the change that a cause names. */
-export function isNamedBy({ input, timesUs }: Suspect, cause: WhyCause): boolean {
-  return input === cause.input && timesUs.includes(cause.atUs);
+/** A rule may name a note that isn't listed, such as the file that a fault moved. */
+function findPart(parts: readonly Part[], { atUs, change, input }: WhyCause): Part | undefined {
+  const own = parts.filter(({ changes: [first] }) => first!.origin.input === input);
+  const exact = own.find(({ changes }) => changes.some(({ origin }) => origin.number === change));
+  return exact ?? own.findLast(({ changes: [first] }) => first!.origin.atUs <= atUs);
 }
 
-/** Each program of a line is a suspect. What the shell itself did goes only with the whole line. */
+/** Each program and redirection of a line is a suspect, unless the shell did something else too. */
 function splitLine(changes: readonly NotedChange[]): Part[] {
-  const actorOf = ({ origin }: NotedChange) => origin.kubeadm ?? origin.argv;
-  const isByShell = (change: NotedChange): boolean => isShellRun(actorOf(change) ?? ['sh']);
+  const isByShell = ({ origin: { argv } }: NotedChange): boolean => !argv || isShellRun(argv);
+  const isRedirection = (change: NotedChange): boolean =>
+    change.origin.argv !== undefined && change.kind === 'edit';
+  const byShell = changes.filter(isByShell);
+  if (!byShell.every(isRedirection)) return [{ changes }];
+
   // A redirection empties a file, and the program then writes it.
-  const redirected = new Set(changes.filter(isByShell).map(({ target }) => target));
-  const groups = groupBy(changes, (change) =>
-    isByShell(change) || (change.target && redirected.has(change.target))
-      ? undefined
-      : JSON.stringify([change.origin.host, actorOf(change)]),
-  );
-  return [...groups].map(([actor, own]) => {
-    if (actor === undefined) return { changes };
-    const runs = new Set(own.map(actorOf)).size;
-    return { changes: own, program: { host: own[0]!.origin.host!, argv: actorOf(own[0]!)!, runs } };
+  const redirected = new Set(byShell.map(({ target }) => target));
+  const programOf = ({ origin, target }: NotedChange): Part['program'] => ({
+    host: origin.host!,
+    argv: redirected.has(target) ? ['>', pathOf(target!)] : (origin.kubeadm ?? origin.argv!),
   });
+  const groups = groupBy(changes, (change) => JSON.stringify(programOf(change)));
+  return [...groups.values()].map((own) => ({ changes: own, program: programOf(own[0]!) }));
 }
 
-function toSuspect(world: World, part: Part, inputs: Inputs, { places }: Focus): Suspect {
+function toSuspect(
+  world: World,
+  part: Part,
+  inputs: Inputs,
+  { places }: Focus,
+): Omit<Suspect, 'blamedAs'> {
   const { changes, program } = part;
   const major = changes.filter(({ isMinor }) => !isMinor);
   const named = major.length > 0 ? major : changes;
   const { atUs, input } = changes[0]!.origin;
+  const undoes = present(changes.map((change) => change.undoes));
   const kinds = new Set(named.map(({ kind }) => kind));
   const scopes = [...new Set(named.flatMap((change) => change.scopes))];
   const targets = named.map(({ target = '' }) => target.toLowerCase());
@@ -86,7 +101,8 @@ function toSuspect(world: World, part: Part, inputs: Inputs, { places }: Focus):
     ...(input !== undefined && { input }),
     ...(program && { program }),
     beforeUs: input === undefined ? 0 : Math.max(inputs.timeOf(input), atUs - LEAD_US),
-    timesUs: [...new Set(changes.map(({ origin }) => origin.atUs))],
+    changes: changes.map(({ origin }) => origin.number),
+    ...(undoes.length === changes.length && { undoes }),
     cause: describeCause(world, { origin: named[0]!.origin, did: describeChanges(named) }),
     kind: kinds.has('other') ? 'other' : kinds.has('edit') ? 'edit' : 'restart',
     scopes,
@@ -96,8 +112,10 @@ function toSuspect(world: World, part: Part, inputs: Inputs, { places }: Focus):
 }
 
 function describeChanges(changes: readonly NotedChange[]): string {
-  // A move is also noted as the creation of its destination.
-  const deeds = [...groupBy(changes, ({ origin }) => origin.argv).values()].map(
+  // A move is also noted as a creation, and a redirection as its program's write.
+  const files = [...groupBy(changes, (change) => change.target ?? change).values()];
+  const firsts = files.map(([first]) => first!);
+  const deeds = [...groupBy(firsts, ({ origin }) => origin.argv).values()].map(
     (own) => (own.find(({ kind }) => kind === 'other') ?? own[0]!).did,
   );
   const distinct = [...new Set(deeds)];

@@ -3,7 +3,6 @@ import type { WhyAnswer, WhyCause, WhyCheck, WhyLink } from '../why-shape.ts';
 import type { Plan, Trial } from './experiment-shape.ts';
 import { causesIn } from './plan.ts';
 import { buildsOn, findTrial, hasWorked, isCure } from './search.ts';
-import { isNamedBy } from './suspects.ts';
 
 type Standing = NonNullable<WhyCause['standing']>;
 
@@ -34,14 +33,10 @@ export function afterCheck(plan: Plan, trials: readonly Trial[]): WhyAnswer {
     return hasWorked(plan, trials) ? withoutCheck(answer, text) : answer;
   }
 
-  const suspectOf = (cause: WhyCause): number | undefined => {
-    const named = plan.proposed.filter((at) => isNamedBy(suspects[at]!, cause));
-    return named.find((at) => standings.has(at)) ?? named[0];
-  };
   const restate = (cause: WhyCause): WhyCause | undefined => {
-    const at = suspectOf(cause);
+    const at = suspects.findIndex(({ blamedAs }) => blamedAs.includes(cause.text));
     // The creation of something that went on to work isn't a suspect.
-    if (at === undefined) return cause.input === undefined ? asSuspect(cause) : undefined;
+    if (at < 0) return cause.input === undefined ? asSuspect(cause) : undefined;
     const standing = standings.get(at);
     if (standing) return { ...cause, standing };
     const isUntested = (findTrial(trials, [at])?.outcome ?? 'unclear') === 'unclear';
