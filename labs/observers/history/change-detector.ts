@@ -26,7 +26,6 @@ export class ChangeDetector {
     kernel.trace.observe((event) => {
       if (isChange(event)) this.note();
     });
-    kernel.rules.onChange(() => this.note());
   }
 
   note(): void {
@@ -41,7 +40,8 @@ export class ChangeDetector {
         [...processes.values()].filter(({ argv }) => POLLED.test(argv[0] ?? '')),
       );
     }
-    let fingerprint = String(this.#events);
+    // A refused edit changes no decision, so the rules announce neither it nor its removal.
+    let fingerprint = `${this.#events} ${JSON.stringify(this.#kernel.rules.edits)}`;
     for (const process of this.#polled) fingerprint += process.state + this.#summarize(process);
     for (const host of this.#kernel.hosts) fingerprint += summarizeNetwork(host);
     return fingerprint;

@@ -19,11 +19,11 @@ import { findNodeProblems } from './nodes.ts';
 import { findOutages } from './outages.ts';
 import type { Problem, ProblemOf } from './problem-shape.ts';
 import { findRuleDamage } from './rule-damage.ts';
+import { keepSeparate } from './separate.ts';
 import { findSetupGaps } from './setup.ts';
 import { findWorkloadProblems } from './workloads.ts';
 
 export { identify } from './identify.ts';
-export { findSeparate } from './separate.ts';
 
 const FINDERS: readonly ((scene: Scene) => Iterable<Problem>)[] = [
   findApiServerProblems,
@@ -58,4 +58,9 @@ export function findProblem<Kind extends Problem['kind']>(
   kind: Kind,
 ): ProblemOf<Kind> | undefined {
   return listProblems(scene).find((problem): problem is ProblemOf<Kind> => problem.kind === kind);
+}
+
+/** The faults that have nothing to do with `first`, worst first. */
+export function findSeparate(scene: Scene, first: Problem): Problem[] {
+  return keepSeparate(scene, first, listProblems(scene));
 }

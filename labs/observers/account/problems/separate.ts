@@ -7,19 +7,17 @@
  */
 import type { Scene } from '../../scene-shape.ts';
 import type { ComponentName } from '../../state/state-shape.ts';
-import { findHost, type Condition } from '../components.ts';
+import { findComponent, findHost, type Condition } from '../components.ts';
 import type { Place, PodBlock, Problem, ProblemOf } from './problem-shape.ts';
 
 /** A component that crashes or isn't ready may only have lost a server that it needs. */
 const OWN_CONDITIONS: readonly Condition[] = ['stopped', 'frozen', 'no image', 'config error'];
 const OWN_BLOCKS: readonly PodBlock['kind'][] = ['pull', 'crash-loop', 'cannot-start'];
+const UNITS: readonly ComponentName[] = ['containerd', 'kubelet'];
 const API_PATH: readonly ComponentName[] = ['keepalived', 'haproxy', 'kube-apiserver', 'etcd'];
 
-/**
- * The problems that have nothing to do with `first`, in their order. One that's on several hosts
- * keeps only those that are unrelated.
- */
-export function findSeparate(
+/** A problem that's on several hosts keeps only those that are unrelated. */
+export function keepSeparate(
   scene: Scene,
   first: Problem,
   problems: readonly Problem[],
@@ -35,15 +33,16 @@ export function findSeparate(
         return hosts.length > 0 ? { ...problem, hosts } : [];
       }
       case 'component': {
-        const { condition, name } = problem;
-        const hosts = problem.hosts.filter((host) => isUnrelated({ host, name }));
-        return hosts.length > 0 && OWN_CONDITIONS.includes(condition) ? { ...problem, hosts } : [];
+        const { name } = problem;
+        const hosts = problem.hosts.filter(
+          (host) => isUnrelated({ host, name }) && !isBooting(scene, host),
+        );
+        return hosts.length > 0 && isOwnFault(problem) ? { ...problem, hosts } : [];
       }
       case 'network': {
         // A partition has an end on nearly every host, so only the one that's cut off counts.
-        const [{ from, to }] = problem.links as [(typeof problem.links)[number]];
-        const isIsolated = problem.links.length > 2;
-        const ends = isIsolated ? [problem.host] : [from, to];
+        const { from, to } = problem.links[0]!;
+        const ends = problem.links.length > 2 ? [problem.host] : [from, to];
         return ends.every((host) => isUnrelated({ host })) ? problem : [];
       }
       case 'full-disk':
@@ -56,6 +55,16 @@ export function findSeparate(
         return [];
     }
   });
+}
+
+/** kube-proxy is a DaemonSet's pod, which stays stopped after a boot until the API is back. */
+function isOwnFault({ condition, name }: ProblemOf<'component' | 'leaderless'>): boolean {
+  if (name === 'kube-proxy' && condition === 'stopped') return false;
+  return OWN_CONDITIONS.some((own) => own === condition);
+}
+
+function isBooting(scene: Scene, host: string): boolean {
+  return UNITS.every((name) => findComponent(scene, { host, name })?.status === 'stopped');
 }
 
 function arePodsSeparate(
@@ -79,14 +88,8 @@ function involves(scene: Scene, problem: Problem, place: Place): boolean {
   const role = findHost(scene, host)?.role;
   const isOnApiPath = name ? API_PATH.includes(name) : role !== 'worker';
   switch (problem.kind) {
-    case 'api': {
-      const { obstacle } = problem.api;
-      if (obstacle?.kind === 'webhook') return role === 'worker';
-      if (obstacle?.kind === 'bad-kubeconfig') return false;
-      const isAtBalancer =
-        obstacle && 'host' in obstacle && findHost(scene, obstacle.host)?.role === 'balancer';
-      return isAtBalancer ? role === 'balancer' : isOnApiPath;
-    }
+    case 'api':
+      return involvesApi(scene, problem, place, isOnApiPath);
     case 'quorum':
     case 'rival-leaders':
     case 'api-memory':
@@ -97,17 +100,16 @@ function involves(scene: Scene, problem: Problem, place: Place): boolean {
       if (problem.cause) return involves(scene, problem.cause, place);
       return role === 'worker' || role === 'workstation';
     case 'leaderless': {
-      const { backlog, condition, replicas } = problem;
+      const { backlog, replicas } = problem;
       if (name === problem.name) return true;
       if (backlog?.kind === 'unnoticed' && backlog.hosts.includes(host)) return true;
-      const isOwnFault = replicas === 1 && OWN_CONDITIONS.some((own) => own === condition);
-      return !isOwnFault && isOnApiPath;
+      return isOnApiPath && !(replicas === 1 && isOwnFault(problem));
     }
     case 'node':
       return involvesNode(problem, place, isOnApiPath);
     case 'component': {
       if (problem.hosts.includes(host) && name === problem.name) return true;
-      if (OWN_CONDITIONS.includes(problem.condition)) return false;
+      if (isOwnFault(problem)) return false;
       return problem.hosts.includes(host) || isOnApiPath;
     }
     case 'stuck-pods':
@@ -144,6 +146,19 @@ function involves(scene: Scene, problem: Problem, place: Place): boolean {
     case 'no-control-plane':
       return true;
   }
+}
+
+function involvesApi(
+  scene: Scene,
+  { api: { obstacle } }: ProblemOf<'api'>,
+  place: Place,
+  isOnApiPath: boolean,
+): boolean {
+  const roleOf = (host: string): string | undefined => findHost(scene, host)?.role;
+  if (obstacle?.kind === 'webhook') return roleOf(place.host) === 'worker';
+  if (obstacle?.kind === 'bad-kubeconfig') return false;
+  const isAtBalancer = obstacle && 'host' in obstacle && roleOf(obstacle.host) === 'balancer';
+  return isAtBalancer ? roleOf(place.host) === 'balancer' : isOnApiPath;
 }
 
 function involvesNode(problem: ProblemOf<'node'>, place: Place, isOnApiPath: boolean): boolean {

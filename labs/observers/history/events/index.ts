@@ -8,6 +8,7 @@
 import { isSame } from '../../../cluster/api/index.ts';
 import { calendarTime, DAY } from '../../../cluster/kernel/index.ts';
 import { RULE_NAMES } from '../../../rules/index.ts';
+import { changeOf } from '../../account/edited-rules.ts';
 import type { Scene } from '../../scene-shape.ts';
 import type { ClusterEvent } from '../history-shape.ts';
 import { RANK } from './change.ts';
@@ -59,7 +60,6 @@ function ruleChanges(before: Scene, after: Scene): ClusterEvent[] {
     const earlier = before.rules?.find((edit) => edit.name === name);
     const now = after.rules?.find((edit) => edit.name === name);
     if (isSame(earlier, now)) return [];
-    const change = now ? (now.problem?.kind ?? 'changed') : 'restored';
-    return [toEvent(RANK.cause, { kind: 'rule-edit', name, change })];
+    return [toEvent(RANK.cause, { kind: 'rule-edit', name, change: changeOf(now) })];
   });
 }

@@ -1,13 +1,16 @@
 /* What's added once every rule has had its say, so that none can leave it out. */
 import type { Scene } from '../../../../labs/host/protocol/protocol.ts';
+import { formatAlso } from '../../../../labs/observers/account/problem-wording/index.ts';
 import {
   formatApp,
   formatStillWorks,
   isApiUp,
   joinSentences,
 } from '../../../../labs/observers/account/problem-wording/phrases.ts';
-import { findProblem } from '../../../../labs/observers/account/problems/index.ts';
-import type { Sentence } from './sentence.ts';
+import { findProblem, findSeparate } from '../../../../labs/observers/account/problems/index.ts';
+import { isProblem } from './about.ts';
+import { isLeftover } from './faults.ts';
+import { isUntaught, type Moment, type Sentence } from './sentence.ts';
 
 /** An outage of the API says how the app is, and the other way round. */
 export function withOtherHalf(scene: Scene, sentence: Sentence): Sentence {
@@ -23,4 +26,18 @@ export function withOtherHalf(scene: Scene, sentence: Sentence): Sentence {
   return isAboutApp
     ? { ...sentence, rest: joinSentences(rest, `${formatStillWorks(scene)}.`) }
     : sentence;
+}
+
+/** Names the worst fault that has nothing to do with the sentence's own, if the reader may see it. */
+export function withSecondFault(moment: Moment, sentence: Sentence): Sentence {
+  const { isSpoiler, scene } = moment;
+  const { about, rest } = sentence;
+  if (!isProblem(about) || about.impact === 'minor') return sentence;
+
+  for (const second of findSeparate(scene, about)) {
+    const also = formatAlso(scene, second);
+    if (isLeftover(moment, second) || isUntaught(moment, also) || isSpoiler?.(also)) continue;
+    return { ...sentence, rest: joinSentences(rest, also), second };
+  }
+  return sentence;
 }

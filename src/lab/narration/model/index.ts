@@ -2,7 +2,7 @@
  * The sentence that says how a cluster is, and why. It's a pure function of one moment, so it's the
  * same after a reload and while looking back. The first of these that applies is the sentence:
  *
- *   1. the worst of the account's problems, unless it's minor
+ *   1. the worst of the account's problems, unless it's minor, and a second one that's separate
  *   2. the reader's last change in this step, which also outranks the restarts that it causes
  *   3. a minor problem
  *   4. what the reader last looked up, or else that all is well
@@ -18,7 +18,7 @@ import type { Problem } from '../../../../labs/observers/account/problems/proble
 import { hasReplicas } from '../../../../labs/observers/account/workloads.ts';
 import { isProblem, type About } from './about.ts';
 import { addConsequence } from './consequences.ts';
-import { withOtherHalf } from './endings.ts';
+import { withOtherHalf, withSecondFault } from './endings.ts';
 import { describeFault, formatSuccession, isIntended, isLeftover } from './faults.ts';
 import { describeInspection, withLease } from './inspections.ts';
 import { describePlacement, lastChanges } from './last-change.ts';
@@ -53,7 +53,7 @@ export function describeCluster(moment: Moment): Sentence | undefined {
   const told = (found ? [addConsequence(moment, withMechanism(moment, found), isSafe), found] : [])
     .map((sentence) => withOtherHalf(scene, sentence))
     .find(isSafe);
-  if (told) return withGist(scene, told);
+  if (told) return withGist(scene, withSecondFault(moment, told));
   const symptoms = describeSymptoms(moment);
   const safe = symptoms && [symptoms, { ...symptoms, rest: '' }].find(isSafe);
   return safe && withGist(scene, safe);
@@ -61,14 +61,14 @@ export function describeCluster(moment: Moment): Sentence | undefined {
 
 /** Neither the count of pods that are still starting nor the pod that a request reached is news. */
 function withGist({ cluster, health }: Scene, sentence: Sentence): Sentence {
-  const { about, tone } = sentence;
+  const { about, second, tone } = sentence;
   const isCounting =
     COUNTING.includes(about.kind) &&
     !(about.kind === 'event' && about.fact.kind === 'pod') &&
     cluster?.workloads.some((one) => hasReplicas(one) && one.ready < one.desired!);
   if (!isCounting && !NAMING.includes(about.kind)) return sentence;
-  const fact = isProblem(about) ? identify(about) : about;
-  const gist = JSON.stringify([fact, tone, health?.api?.level, health?.app?.level]);
+  const facts = [isProblem(about) ? identify(about) : about, second && identify(second)];
+  const gist = JSON.stringify([facts, tone, health?.api?.level, health?.app?.level]);
   return { ...sentence, gist };
 }
 
@@ -81,9 +81,12 @@ function explain(moment: Moment, isSafe: (one: Sentence) => boolean): Sentence {
     const isSettled = pressing.every(({ impact }) => impact === 'survived');
     return { ...withLease(moment, done), tone: isSettled ? 'good' : 'waiting' };
   }
-  if (pressing.length > 0) return describeWorst(moment, pressing, isSafe);
+  if (!pressing.every((problem) => isOffScreen(moment, problem)))
+    return describeWorst(moment, pressing, isSafe);
 
-  for (const change of lastChanges(moment)) if (isSafe(change)) return withLease(moment, change);
+  for (const change of lastChanges(moment)) {
+    if (isSafe(change)) return withLease(moment, change);
+  }
   if (problems[0]) return describeFault(moment, problems[0]);
   return describeInspection(moment) ?? describeHealthy(moment);
 }
@@ -106,11 +109,14 @@ function describeWorst(
   return { ...sentence, rest, tone: 'waiting' };
 }
 
-/** A pod that waits a few seconds for a component that isn't drawn is no headline either. */
-function isFailover(moment: Moment, problem: Problem): boolean {
+/** A few seconds' wait for a standby that isn't drawn is no headline, even if a pod is waiting. */
+function isOffScreen(moment: Moment, problem: Problem): boolean {
   if (problem.kind !== 'leaderless') return false;
-  const { impact, isTakingOver, name, replicas } = problem;
-  return impact === 'failover' || (isTakingOver && replicas > 1 && !isDrawn(moment, name));
+  return problem.isTakingOver && problem.replicas > 1 && !isDrawn(moment, problem.name);
+}
+
+function isFailover(moment: Moment, problem: Problem): boolean {
+  return problem.impact === 'failover' || isOffScreen(moment, problem);
 }
 
 /** What follows the lead of a fault that the cluster has survived, while a Lease changes hands. */

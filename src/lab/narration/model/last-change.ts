@@ -10,6 +10,7 @@ import type {
   Scene,
 } from '../../../../labs/host/protocol/protocol.ts';
 import { componentsOf, findLeader } from '../../../../labs/observers/account/components.ts';
+import { changeOf } from '../../../../labs/observers/account/edited-rules.ts';
 import type { EventFact, FactOf } from '../../../../labs/observers/account/event-shape.ts';
 import { formatEvent, qualifiedName } from '../../../../labs/observers/account/event-wording.ts';
 import {
@@ -212,6 +213,8 @@ function describeChange(moment: Moment, { atUs, fact }: TimedEvent): Sentence | 
       const current = fact.change === 'created' ? { ...fact, clusterIP: service.clusterIP } : fact;
       return report(current, formatEndpoints(service));
     }
+    case 'rule-edit':
+      return describeRuleFile(moment, fact);
     case 'cordon':
       return describeCordon(moment, fact);
     case 'program':
@@ -222,6 +225,12 @@ function describeChange(moment: Moment, { atUs, fact }: TimedEvent): Sentence | 
     default:
   }
   return report(fact, formatOverview(moment));
+}
+
+/** The history lags the editor, and stands still while the clock is paused. */
+function describeRuleFile(moment: Moment, fact: FactOf<'rule-edit'>): Sentence {
+  const edit = moment.scene.rules?.find(({ name }) => name === fact.name);
+  return report({ ...fact, change: changeOf(edit) }, formatOverview(moment));
 }
 
 function describeRestart(moment: Moment, component: ComponentState, atUs: number): Sentence {

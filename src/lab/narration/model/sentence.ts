@@ -4,13 +4,15 @@ import {
   joinSentences,
   type Words,
 } from '../../../../labs/observers/account/problem-wording/phrases.ts';
-import type { Place } from '../../../../labs/observers/account/problems/problem-shape.ts';
+import type { Place, Problem } from '../../../../labs/observers/account/problems/problem-shape.ts';
 import { TO_READER, type Voice } from '../../../../labs/observers/account/voice.ts';
 import type { Term } from '../../essentials/terms.ts';
 import type { About } from './about.ts';
 
 export interface Sentence extends Words {
   readonly about: About;
+  /** A separate fault that it names at its end. */
+  readonly second?: Problem;
   /** Set if its words count pods that are still starting. It stays the same while they do. */
   readonly gist?: string;
   /** The host or the component that's lost or broken. */
