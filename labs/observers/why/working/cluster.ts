@@ -1,6 +1,11 @@
-/* `why cluster`: an outage, or else whatever is failing, or else why the cluster works. */
-import { isFailing } from '../../account/verdict.ts';
+/*
+ * `why cluster`: an outage, or else whatever is failing, or else why the cluster works. It starts
+ * from the account's problems, in their order, as the sentence under the diagram does.
+ */
+import { findSeparate, listProblems } from '../../account/problems/index.ts';
+import type { Problem } from '../../account/problems/problem-shape.ts';
 import type { Health } from '../../health/health-shape.ts';
+import type { Scene } from '../../scene-shape.ts';
 import { formatList, present, type Finding } from '../finding.ts';
 import { withRemark, formatClause, formatStatement, capitalize, lowerFirst } from '../statement.ts';
 import type { Inquiry, WouldStop } from '../subjects.ts';
@@ -8,8 +13,13 @@ import { NOT_ALONE } from '../summary.ts';
 import type { World } from '../world.ts';
 import { whyApiWorks } from './api.ts';
 import { whyAppWorks } from './app.ts';
-import { listConcerns, listVitalConcerns, type Concern } from './concerns.ts';
+import { askAboutProblems, type Concern } from './concerns.ts';
 import { whyEtcdWorks } from './etcd.ts';
+import {
+  findFalseLeaders,
+  findHiddenInfrastructure,
+  findHiddenInObjects,
+} from './hidden-faults.ts';
 import {
   causesOf,
   failure,
@@ -22,22 +32,25 @@ import {
 import { findApiOutage, findAppOutage, findEtcdOutage } from './outages.ts';
 import { findBadRestore, findStaleWatches } from './restores.ts';
 
-export function askAboutCluster(world: World, health: Health): Inquiry {
+export function askAboutCluster(world: World, scene: Scene): Inquiry {
+  const { health = {} } = scene;
   // External etcd is built before there's an API.
   const etcd = !health.api && world.state.etcd.members > 0 && findEtcdOutage(world);
   if (etcd) return etcd;
-  const api = isEtcdLab(world) ? findEtcdOutage(world) : findApiOutage(world, health);
-  const app = findAppOutage(world, health);
-  const restore = findBadRestore(world) ?? findStaleWatches(world);
-  const outages = present(isFailing(health.api) ? [api, restore, app] : [restore, app, api]);
-  if (app && !api && !restore) return merge([app, ...listVitalConcerns(world)]);
-  if (outages.length > 0) return merge(outages);
-  const concerns = listConcerns(world);
-  if (concerns.some(({ effect }) => effect === 'harmful'))
-    return addMargin(
-      world,
-      merge(joinWaitingNodes(concerns.filter(({ effect }) => effect !== 'survived'))),
-    );
+
+  const problems = listProblems(scene);
+  const separate = problems[0] ? askAboutProblems(world, findSeparate(scene, problems[0])) : [];
+  const outages = listOutages(world, problems, health);
+  if (outages.length > 0) {
+    const isOnlyApp = outages.length === 1 && problems[0]?.kind === 'app';
+    return merge([...outages, ...(isOnlyApp ? listVital(world, problems) : []), ...separate]);
+  }
+
+  const concerns = listConcerns(world, problems);
+  if (concerns.some(({ effect }) => effect === 'harmful')) {
+    const failing = concerns.filter(({ effect }) => effect !== 'survived');
+    return addMargin(world, merge([...joinWaitingNodes(failing), ...separate]));
+  }
   if (concerns.length === 0 && !isEtcdLab(world)) return describeHealthy(whyApiWorks(world));
   // A cordon is no threat to the API or to running pods, so they don't work in spite of it.
   const cordons = concerns.flatMap(findingsOf);
@@ -49,6 +62,33 @@ export function askAboutCluster(world: World, health: Health): Inquiry {
   if (cordons.length > 0 && cordons.every(({ topic }) => topic === 'placement'))
     return addCordons(whyClusterWorks(world, health, concerns), cordons);
   return addSurvived(whyClusterWorks(world, health, concerns), concerns);
+}
+
+/** The account's outages, and those that it can't see because requests are answered. */
+function listOutages(world: World, problems: readonly Problem[], health: Health): Inquiry[] {
+  const api = isEtcdLab(world) ? findEtcdOutage(world) : findApiOutage(world, health);
+  const restore = findBadRestore(world) ?? findStaleWatches(world);
+  const app = findAppOutage(world, health);
+  // Without an outage of the API, `api` is only a refusal or a doubt.
+  return present(problems[0]?.kind === 'api' ? [api, restore, app] : [restore, app, api]);
+}
+
+/** Faults that an app's outage mustn't hide, since they would also hold up its repair. */
+function listVital(world: World, problems: readonly Problem[]): Concern[] {
+  const vital = problems.filter(({ kind }) => kind === 'leaderless' || kind === 'node');
+  return [...askAboutProblems(world, vital), ...findFalseLeaders(world)];
+}
+
+/** A hidden fault of a component or of DNS may be what's behind a minor problem. */
+function listConcerns(world: World, problems: readonly Problem[]): Concern[] {
+  const minor = problems.filter(({ impact }) => impact === 'minor');
+  const concerns = askAboutProblems(
+    world,
+    problems.filter((problem) => !minor.includes(problem)),
+  );
+  concerns.push(...findHiddenInfrastructure(world, concerns));
+  concerns.push(...askAboutProblems(world, minor, concerns));
+  return [...concerns, ...findHiddenInObjects(world, concerns)];
 }
 
 /** Nodes that only await a heartbeat have no cause for `merge` to keep them by. */

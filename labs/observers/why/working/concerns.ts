@@ -1,159 +1,222 @@
-/*
- * Everything that's wrong while the API and the app work. The order is that of the sentence under
- * the diagram (src/lab/narration/model), followed by what the sentence doesn't look at.
- */
-import type { PodState } from '../../state/state-shape.ts';
-import { distinct, present, type Finding } from '../finding.ts';
-import { staticPodNameOf } from '../logs.ts';
-import { whyNoDns } from '../rules/dns.ts';
+/* Turns each of the account's problems into a question for the rules. It keeps their order. */
+import type { ElectedName, Problem, ProblemOf } from '../../account/problems/problem-shape.ts';
+import { ELECTED_NOUNS } from '../../account/problem-wording/components.ts';
+import { isBarePod, isLive } from '../../account/workloads.ts';
+import type { ComponentState, PodState, WorkloadState } from '../../state/state-shape.ts';
+import { present, type Finding } from '../finding.ts';
 import { whyRivalLeaders, whyRivalMembers } from '../rules/edited-control-plane.ts';
-import { whyCannotLead, whyNoLeader } from '../rules/leases.ts';
-import { whyKubeletSilent } from '../rules/nodes.ts';
+import { whyNoLeader } from '../rules/leases.ts';
 import { whyOff } from '../rules/power.ts';
-import { whyWrongResolver } from '../rules/resolvers.ts';
 import { whyApisUnavailable } from '../rules/webhooks.ts';
 import { formatStatement } from '../statement.ts';
 import type { Inquiry } from '../subjects.ts';
 import type { World } from '../world.ts';
-import { ELECTED } from './api.ts';
-import { listHostFaults, whyLinksFail } from './host-faults.ts';
+import { explainHostFault } from './host-faults.ts';
 import { ask, failure, findingsOf, isCovered } from './inquiries.ts';
 import { whyJoining } from './unbuilt.ts';
 
 export interface Concern extends Inquiry {
-  /** 'tolerated': it does no harm, but the sentence puts it ahead of later faults that do. */
+  /** What the rules make of it. 'tolerated': it could do harm, but no request runs into it. */
   readonly effect: 'harmful' | 'tolerated' | 'survived';
 }
 
 const QUESTION = 'What’s wrong with the cluster?';
-const DNS_DOWN = 'Cluster DNS is down';
-/** Each depends on the next. */
-const SERVERS = ['haproxy', 'kube-apiserver', 'etcd'];
 
-function rate(effect: Concern['effect'], inquiry: Inquiry | undefined): Concern[] {
+export function rate(effect: Concern['effect'], inquiry: Inquiry | undefined): Concern[] {
   return inquiry?.findings.some(Boolean) ? [{ ...inquiry, effect }] : [];
 }
 
 const about = (finding: Finding | undefined): Inquiry =>
   failure(QUESTION, [finding], finding && formatStatement(finding));
 
-const isLive = ({ isFinished, isOrphan, status }: PodState): boolean =>
-  !isFinished && !isOrphan && status !== 'Terminating';
-
-export function listConcerns(world: World): Concern[] {
-  const infrastructure = [
-    ...checkSetup(world),
-    ...checkRivals(world),
-    ...checkLeaders(world),
-    ...checkNodes(world),
-    ...[...listHostFaults(world)].flatMap(({ finding, isTolerated }) =>
-      rate(isTolerated ? 'tolerated' : 'harmful', about(finding)),
-    ),
-    ...world.sources.hosts.flatMap((host) => rate('survived', about(whyOff(world, host)))),
-  ];
-  infrastructure.push(...checkComponents(world, infrastructure));
-  const known = infrastructure.flatMap(findingsOf);
-  // A lost node leaves DaemonSets short and old pods Terminating, which is no further fault.
-  const others = [...checkObjects(world)].filter(
-    ({ findings }) => !isCovered(findings, known) && !leadsTo(present(findings), known),
-  );
-  const [pods, dns] = [checkPods(world), [...checkDns(world), ...checkResolvers(world)]];
-  // A pod that only needs time matters less than the lookups that fail meanwhile.
-  const areStarting = pods.flatMap(findingsOf).every(({ recovery }) => recovery);
-  return [...infrastructure, ...(areStarting ? [...dns, ...pods] : [...pods, ...dns]), ...others];
-}
-
-/** Faults that an app's outage mustn't hide, since they would also hold up its repair. */
-export const listVitalConcerns = (world: World): Concern[] => [
-  ...checkLeaders(world),
-  ...checkNodes(world),
-];
-
-function* checkSetup(world: World): Generator<Concern> {
-  yield* rate('harmful', about(whyJoining(world)));
-  const kubelet = world.state.components.find(({ problem }) => problem === 'no CNI yet');
-  const summary = 'There’s no pod network yet, so nodes stay NotReady.';
-  const inquiry = kubelet && ask(world, kubelet.host);
-  yield* rate('harmful', inquiry && { ...inquiry, summary });
-}
-
-function* checkRivals(world: World): Generator<Concern> {
-  yield* rate('harmful', failure('Why does etcd have several leaders?', [whyRivalMembers(world)]));
-  for (const [name, noun] of ELECTED) {
-    const question = `Why is more than one ${noun} active?`;
-    yield* rate('harmful', failure(question, [whyRivalLeaders(world, name)]));
+/** @param known The concerns so far. What only follows from those is no further fault. */
+export function askAboutProblems(
+  world: World,
+  problems: readonly Problem[],
+  known: readonly Concern[] = [],
+): Concern[] {
+  const concerns = [...known];
+  for (const problem of problems) {
+    concerns.push(...askAboutProblem(world, problem, concerns.flatMap(findingsOf)));
   }
+  return concerns.slice(known.length);
 }
 
-function* checkLeaders(world: World): Generator<Concern> {
-  for (const [name, noun] of ELECTED) {
-    const hosts = world.hostsOf(name);
-    const isScheduler = name === 'kube-scheduler';
-    const isAwaited = isScheduler && world.state.pods.some((pod) => isLive(pod) && !pod.node);
-    const able = hosts.filter((host) => !whyCannotLead(world, host, name));
-    // The fault that started a failover is the better subject.
-    const isFailover = able.length > 0 && able.length < hosts.length;
-    if (isFailover && !isAwaited) continue;
-    const work = isScheduler ? 'assigns new pods to nodes' : 'creates or replaces pods';
-    const summary = `No ${noun} is active, so nothing ${work}.`;
-    yield* rate('harmful', failure(`Why is no ${noun} active?`, whyNoLeader(world, name), summary));
-  }
-}
+function askAboutProblem(world: World, problem: Problem, known: readonly Finding[]): Concern[] {
+  switch (problem.kind) {
+    // outages.ts asks about these, along the path of a request.
+    case 'api':
+    case 'quorum':
+    case 'app':
+    case 'other-app':
+    case 'empty-hosts':
+    case 'no-control-plane':
+    case 'no-space':
+    case 'throttling':
+    case 'api-memory':
+      return [];
 
-function* checkNodes(world: World): Generator<Concern> {
-  const lostUs = (name: string): number => {
-    const { isOn, lostPowerUs = 0 } = world.host(name)?.machine ?? {};
-    return isOn ? 0 : lostPowerUs;
-  };
-  for (const node of world.state.nodes.toSorted((a, b) => lostUs(b.name) - lostUs(a.name))) {
-    const { conditions, isReady, name } = node;
-    const host = world.host(name);
-    const isStopped =
-      host && !/running|starting|absent/.test(world.component(host, 'kubelet')?.status ?? 'absent');
-    if (isReady && !isStopped && conditions.length === 0) continue;
-    const hasStrandedPods = world.state.pods.some((pod) => pod.node === name && isStranded(pod));
-    const isOff = host?.machine.isOn === false;
-    if (host?.role === 'control-plane' && !hasStrandedPods) {
-      // What matters about such a node is the API.
-      if (isOff || isCovered(whyKubeletSilent(world, host), whyLinksFail(world))) continue;
+    case 'joining':
+      return rate('harmful', about(whyJoining(world)));
+    case 'no-pod-network': {
+      const inquiry = ask(world, problem.host);
+      const summary = 'There’s no pod network yet, so nodes stay NotReady.';
+      return rate('harmful', inquiry && { ...inquiry, summary });
     }
-    if (isOff && !isReady && !hasStrandedPods) continue;
-    const inquiry = ask(world, `node/${name}`);
-    yield* rate(
-      'harmful',
-      inquiry && !isReady ? { ...inquiry, symptom: `${name} is NotReady` } : inquiry,
-    );
+    case 'rival-leaders':
+      return askAboutRivals(world, problem.name);
+    case 'leaderless':
+      // The fault that started a failover is the better subject.
+      if (problem.impact === 'failover' && known.length > 0) return [];
+      return askAboutLeader(world, problem.name);
+    case 'node':
+      return askAboutNode(world, problem);
+    case 'split-virtual-ip':
+    case 'network':
+    case 'full-disk':
+    case 'slow-disk':
+    case 'closed-port':
+      return explainHostFault(world, problem).flatMap(({ finding, isTolerated }) =>
+        rate(isTolerated ? 'tolerated' : 'harmful', about(finding)),
+      );
+    case 'stray-member':
+    case 'power':
+      return ('hosts' in problem ? problem.hosts : [problem.host]).flatMap((host) =>
+        rate('survived', about(whyOff(world, world.host(host)!))),
+      );
+    case 'removed-member':
+    case 'component':
+      return askAboutComponents(world, listComponents(world, problem), known);
+    case 'api-service':
+      return rate('harmful', failure(QUESTION, whyApisUnavailable(world)));
+
+    case 'stuck-pods':
+    case 'unready-pods':
+    case 'rejected-pods':
+      return askAboutPods(world, problem.pods);
+    case 'initializing':
+      return askAboutPods(world, [problem.pod]);
+    case 'orphan':
+    case 'twin':
+      return askAboutObject(world, 'pod', problem.pod, known);
+    case 'surplus-pods':
+      return askAboutObject(world, problem.workload.kind, problem.workload, known);
+    case 'failed-workload':
+    case 'short-workload':
+      return askAboutWorkload(world, problem.workload, known);
+    case 'empty-service':
+      return askAboutObject(world, 'service', problem.service, known);
   }
 }
 
-/** Whether a pod on a lost node has yet to be replaced. */
-function isStranded(pod: PodState): boolean {
-  const { isFinished, isOrphan, namespace, owner } = pod;
-  if (isFinished || isOrphan || namespace === 'kube-system') return false;
-  if (!owner || owner.kind === 'StatefulSet') return true;
-  return isLive(pod) && owner.kind !== 'Node' && owner.kind !== 'DaemonSet';
+export function askAboutRivals(world: World, name: 'etcd' | ElectedName): Concern[] {
+  if (name === 'etcd') {
+    return rate(
+      'harmful',
+      failure('Why does etcd have several leaders?', [whyRivalMembers(world)]),
+    );
+  }
+  const question = `Why is more than one ${ELECTED_NOUNS[name]} active?`;
+  return rate('harmful', failure(question, [whyRivalLeaders(world, name)]));
 }
 
-function* checkComponents(world: World, hosts: readonly Concern[]): Generator<Concern> {
-  const known = hosts.flatMap(findingsOf);
-  // One that isn't running is more likely a cause than an effect, and so is a server.
-  const components = world.state.components
-    .filter(({ status }) => status !== 'off' && status !== 'absent')
-    .sort(
-      (a, b) =>
-        Number(a.status === 'running') - Number(b.status === 'running') ||
-        SERVERS.indexOf(b.name) - SERVERS.indexOf(a.name),
-    );
-  for (const { host, name, status } of components) {
+export function askAboutLeader(world: World, name: ElectedName): Concern[] {
+  const noun = ELECTED_NOUNS[name];
+  const work = name === 'kube-scheduler' ? 'assigns new pods to nodes' : 'creates or replaces pods';
+  const summary = `No ${noun} is active, so nothing ${work}.`;
+  return rate('harmful', failure(`Why is no ${noun} active?`, whyNoLeader(world, name), summary));
+}
+
+function askAboutNode(world: World, { host, impact, pods }: ProblemOf<'node'>): Concern[] {
+  // Once its pods are replaced, all that's left of it is a host without power.
+  const isOff = world.host(host)?.machine.isOn === false;
+  if (isOff && impact === 'survived' && !pods.some(isBarePod)) return [];
+  const inquiry = ask(world, `node/${host}`);
+  const isReady = world.state.nodes.some((node) => node.name === host && node.isReady);
+  const symptom = `${host} is NotReady`;
+  return rate('harmful', inquiry && !isReady ? { ...inquiry, symptom } : inquiry);
+}
+
+function listComponents(
+  { state }: World,
+  problem: ProblemOf<'component' | 'removed-member'>,
+): ComponentState[] {
+  const wanted = problem.kind === 'component' ? problem.name : 'etcd';
+  return state.components.filter(
+    ({ host, name }) => name === wanted && problem.hosts.includes(host),
+  );
+}
+
+export function askAboutComponents(
+  world: World,
+  components: readonly ComponentState[],
+  earlier: readonly Finding[],
+): Concern[] {
+  const known = [...earlier];
+  return components.flatMap(({ host, name, status }) => {
     const inquiry = ask(world, `${host}/${name}`);
     const findings = findingsOf(inquiry);
-    const isEffect = isCovered(findings, known) || leadsTo(findings, known);
-    const isBroken = status === 'running' ? !isEffect : status !== 'starting';
+    const isBroken = status === 'running' ? !followsFrom(findings, known) : status !== 'starting';
     const hasNoStandby = ['kubelet', 'containerd', 'kube-proxy'].includes(name);
     const isDenied = findings.some(({ topic }) => topic === 'rbac');
-    yield* rate((hasNoStandby && isBroken) || isDenied ? 'harmful' : 'survived', inquiry);
     known.push(...findings);
-  }
+    return rate((hasNoStandby && isBroken) || isDenied ? 'harmful' : 'survived', inquiry);
+  });
+}
+
+/** One pod stands for those of its workload that have the same status. */
+export function askAboutPods(world: World, pods: readonly PodState[]): Concern[] {
+  const groupOf = ({ name, namespace, owner, status }: PodState): string =>
+    `${namespace}/${owner?.name ?? name} ${status}`;
+  const groups = pods.map(groupOf);
+  return pods
+    .filter((pod, at) => groups.indexOf(groupOf(pod)) === at)
+    .flatMap((pod) => {
+      const inquiry = ask(world, `pod/${pod.name}`, pod.namespace);
+      const isDnsDown = isDnsPod(pod) && !hasDnsReplica(world);
+      const symptom = 'Cluster DNS is down';
+      return rate('harmful', inquiry && isDnsDown ? { ...inquiry, symptom } : inquiry);
+    });
+}
+
+const isDnsPod = ({ owner }: PodState): boolean => owner?.name === 'coredns';
+
+export const hasDnsReplica = ({ state }: World): boolean =>
+  state.pods.some((pod) => isDnsPod(pod) && pod.isReady && pod.isRunning);
+
+/** Its newest pod that isn't ready says more than its count does, unless that's on a lost node. */
+function askAboutWorkload(
+  world: World,
+  workload: WorkloadState,
+  known: readonly Finding[],
+): Concern[] {
+  const { nodes, pods } = world.state;
+  const unready = pods
+    .filter(
+      ({ namespace, owner }) => namespace === workload.namespace && owner?.name === workload.name,
+    )
+    .filter((pod) => isLive(pod) && !pod.isReady)
+    .filter(({ node }) => nodes.every(({ isReady, name }) => isReady || name !== node))
+    .sort((a, b) => b.createdUs - a.createdUs);
+  return [
+    ...askAboutPods(world, unready),
+    ...askAboutObject(world, workload.kind, workload, known),
+  ];
+}
+
+/** A lost node leaves DaemonSets short and old pods Terminating, which is no further fault. */
+export function askAboutObject(
+  world: World,
+  kind: string,
+  { name, namespace }: { readonly name: string; readonly namespace: string },
+  known: readonly Finding[],
+): Concern[] {
+  const inquiry = ask(world, `${kind}/${name}`, namespace);
+  return followsFrom(findingsOf(inquiry), known) ? [] : rate('harmful', inquiry);
+}
+
+export function followsFrom(findings: readonly Finding[], known: readonly Finding[]): boolean {
+  return isCovered(findings, known) || leadsTo(findings, known);
 }
 
 /** Whether every branch reaches a known fault, even one that can't be traced to a change. */
@@ -166,92 +229,4 @@ function leadsTo(findings: readonly Finding[], known: readonly Finding[]): boole
         leadsTo(present(finding.because ?? []), known),
     )
   );
-}
-
-/** One pod for each workload and status. Those that are stuck come before those that are new. */
-function checkPods(world: World): Concern[] {
-  const isStuck = ({ awaitedScheduler, rejections, status }: PodState): boolean =>
-    Boolean(awaitedScheduler ?? rejections) || /Err|BackOff|Invalid|OOM|Completed/.test(status);
-  const isOnLostNode = ({ node }: PodState): boolean =>
-    world.state.nodes.some(({ isReady, name }) => name === node && !isReady);
-  const seen = new Set<string>();
-  return world.state.pods
-    .filter((pod) => isLive(pod) && !pod.isReady)
-    .filter((pod) => pod.owner?.kind !== 'Node' || (isStuck(pod) && !isComponent(world, pod)))
-    .filter((pod) => isStuck(pod) || !isOnLostNode(pod))
-    .sort((a, b) => Number(isStuck(b)) - Number(isStuck(a)) || b.createdUs - a.createdUs)
-    .filter(({ name, namespace, owner, status }) => {
-      const kind = `${namespace}/${owner?.name ?? name} ${status}`;
-      return !seen.has(kind) && seen.add(kind);
-    })
-    .flatMap((pod) => {
-      const inquiry = ask(world, `pod/${pod.name}`, pod.namespace);
-      const isDnsDown = isDnsPod(pod) && !hasDnsReplica(world);
-      return rate('harmful', inquiry && isDnsDown ? { ...inquiry, symptom: DNS_DOWN } : inquiry);
-    });
-}
-
-/** A component's static pod is judged with the component. */
-function isComponent(world: World, { name, node }: PodState): boolean {
-  const host = world.host(node);
-  const namesOf = (one: string): string[] => [`${one}-${node}`, staticPodNameOf(host!, one)];
-  return host?.components.some((one) => namesOf(one).includes(name)) ?? false;
-}
-
-const isDnsPod = ({ owner }: PodState): boolean => owner?.name === 'coredns';
-
-const hasDnsReplica = ({ state }: World): boolean =>
-  state.pods.some((pod) => isDnsPod(pod) && pod.isReady && pod.isRunning);
-
-function checkDns(world: World): Concern[] {
-  const { services, workloads } = world.state;
-  const isInstalled = [...services, ...workloads].some(({ name }) =>
-    /^(kube-|core)dns$/.test(name),
-  );
-  if (!isInstalled) return [];
-  const client = world.sources.stored.pods().find((pod) => {
-    const { dnsPolicy = 'ClusterFirst', hostNetwork } = pod.spec;
-    const isClient = dnsPolicy === 'ClusterFirst' && !hostNetwork && world.podState(pod).isRunning;
-    return isClient && !whyWrongResolver(world, pod);
-  });
-  const host = world.host(client?.spec.nodeName);
-  const findings =
-    client && host
-      ? whyNoDns(world, client, host)
-      : findingsOf(ask(world, 'service/kube-dns', 'kube-system'));
-  const outages = [...world.sources.hosts.map((one) => whyOff(world, one)), ...whyLinksFail(world)];
-  const hasReplica = hasDnsReplica(world);
-  const effect = hasReplica && isCovered(findings, outages) ? 'survived' : 'harmful';
-  if (findings.length === 0) return [];
-  const text = `${effect === 'survived' ? 'Some ' : ''}DNS lookups from pods fail.`;
-  return rate(effect, {
-    ...failure('Why do DNS lookups fail?', [{ text, topic: 'dns', because: findings }]),
-    note: hasReplica ? 'DNS lookups from pods can fail.' : text,
-  });
-}
-
-function checkResolvers(world: World): Concern[] {
-  const findings = distinct(world.sources.stored.pods().map((pod) => whyWrongResolver(world, pod)));
-  return rate('harmful', failure('Why do some DNS lookups fail?', findings));
-}
-
-function* checkObjects(world: World): Generator<Concern> {
-  const { nodes, pods, services, storage = [], workloads } = world.state;
-  const check = (kind: string, one: { name: string; namespace: string }): Concern[] =>
-    rate('harmful', ask(world, `${kind}/${one.name}`, one.namespace));
-  for (const one of workloads) if (!one.custom) yield* check(one.kind, one);
-  for (const one of services) yield* check('service', one);
-  for (const one of pods) {
-    // An etcd host's standalone kubelet never registers its pod.
-    const isStandalone = world.host(one.node)?.role === 'etcd';
-    if (one.isOrphan ? !isStandalone : !one.owner) yield* check('pod', one);
-  }
-  for (const { claim } of storage) {
-    const concerns = claim ? check('pvc', claim) : [];
-    yield* concerns.filter((one) => !findingsOf(one).every(({ isExpected }) => isExpected));
-  }
-  yield* rate('harmful', ask(world, 'namespaces'));
-  yield* rate('harmful', failure(QUESTION, whyApisUnavailable(world)));
-  for (const { isCordoned, name } of nodes)
-    if (isCordoned) yield* rate('survived', ask(world, `node/${name}`));
 }

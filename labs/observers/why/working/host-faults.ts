@@ -1,4 +1,5 @@
 /* Faults of the network and disks, whether or not a request has run into them. */
+import type { ProblemOf } from '../../account/problems/problem-shape.ts';
 import { takeScene } from '../../scene.ts';
 import { proxyRulesOn } from '../../state/services.ts';
 import type { Finding } from '../finding.ts';
@@ -7,7 +8,7 @@ import { whySplitBrain } from '../rules/load-balancers.ts';
 import { whyBlocked } from '../rules/network.ts';
 import type { World } from '../world.ts';
 
-export interface HostFault {
+interface HostFault {
   readonly finding: Finding;
   /** Whether it can hurt nothing but the API or etcd, so it's survived while they work. */
   readonly isTolerated: boolean;
@@ -31,32 +32,37 @@ function* listLinkFaults(world: World): Generator<HostFault> {
   }
 }
 
-export function* listHostFaults(world: World): Generator<HostFault> {
-  const split = whySplitBrain(world);
-  if (split) yield { finding: split, isTolerated: false };
-  yield* listLinkFaults(world);
-  for (const { closedPorts = [], disk, isOn, name } of takeScene(world.cluster).machines) {
-    if (!isOn) continue;
-    const host = world.host(name)!;
-    const full = whyFull(world, host);
-    if (full) yield { finding: full, isTolerated: false };
-    else if (disk) {
-      yield {
-        finding: {
-          text: `The disk on ${name} is slow.`,
-          detail: `each fsync takes ${disk.syncMs} ms`,
-          place: name,
-          causes: whySlowDisk(world, host)?.causes,
-        },
-        isTolerated: true,
+export function explainHostFault(
+  world: World,
+  problem: ProblemOf<'split-virtual-ip' | 'network' | 'full-disk' | 'slow-disk' | 'closed-port'>,
+): HostFault[] {
+  const harmful = (finding: Finding | undefined): HostFault[] =>
+    finding ? [{ finding, isTolerated: false }] : [];
+  if (problem.kind === 'split-virtual-ip') return harmful(whySplitBrain(world));
+  if (problem.kind === 'network') return [...listLinkFaults(world)];
+
+  const host = world.host(problem.host)!;
+  if (!host.machine.isOn) return [];
+  switch (problem.kind) {
+    case 'full-disk':
+      return harmful(whyFull(world, host));
+    case 'slow-disk': {
+      const finding = {
+        text: `The disk on ${host.name} is slow.`,
+        detail: `each fsync takes ${problem.syncMs} ms`,
+        place: host.name,
+        causes: whySlowDisk(world, host)?.causes,
       };
+      return [{ finding, isTolerated: true }];
     }
-    for (const port of closedPorts) {
+    case 'closed-port': {
+      const { port } = problem;
       const isUsed =
         host.machine.netns.listeners.has(port) ||
         proxyRulesOn(host.machine)?.some(({ nodePort }) => nodePort === port);
-      for (const finding of whyBlocked(world, world.workstation, host, port))
-        yield { finding, isTolerated: !isUsed || CONTROL_PLANE_PORTS.includes(port) };
+      const isTolerated = !isUsed || CONTROL_PLANE_PORTS.includes(port);
+      const findings = whyBlocked(world, world.workstation, host, port);
+      return findings.map((finding) => ({ finding, isTolerated }));
     }
   }
 }

@@ -14,6 +14,7 @@ import { isFailing } from '../../account/verdict.ts';
 import type { App } from '../../health/choose-app.ts';
 import { checkEtcdLab } from '../../health/etcd.ts';
 import type { Health } from '../../health/health-shape.ts';
+import { observeScenes } from '../../history/whole-scene.ts';
 import type { StateReader } from '../../state/index.ts';
 import { describeObject } from '../blame/objects.ts';
 import { present } from '../finding.ts';
@@ -40,7 +41,10 @@ export function inquireWithHealth(
   const { subject } = query;
   const checkHealth = (): Health =>
     isEtcdLab(world) ? { api: checkEtcdLab(world.cluster) } : read.checkHealth();
-  if (subject === 'cluster') return askAboutCluster(world, checkHealth());
+  if (subject === 'cluster') {
+    const takeScene = observeScenes(world.cluster, isEtcdLab(world) ? undefined : read);
+    return askAboutCluster(world, takeScene());
+  }
   if (subject === 'etcd' || (subject === 'api' && isEtcdLab(world)))
     return findEtcdOutage(world) ?? findBadRestore(world) ?? whyEtcdWorks(world);
   if (subject === 'api') return askAboutApi(world, checkHealth());
