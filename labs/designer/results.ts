@@ -1,4 +1,7 @@
 /* What the simulation of one failure found. Sentences have `code` in backticks. */
+import type { Condition } from '../observers/account/components.ts';
+import type { MemberCount } from '../observers/account/obstacle-shape.ts';
+import type { ComponentName } from '../observers/state/state-shape.ts';
 import type { Design } from './design.ts';
 import type { Exploration } from './exploration.ts';
 import type { Failure } from './failures.ts';
@@ -48,6 +51,18 @@ export interface Baseline {
   readonly unjudged: readonly Unjudged[];
 }
 
+/** What was still wrong on the hosts that have power, once the cluster had settled. */
+export interface Damage {
+  readonly components: readonly {
+    readonly host: string;
+    readonly name: ComponentName;
+    readonly condition: Condition;
+  }[];
+  readonly etcd: MemberCount;
+  /** The API servers that each load balancer considers healthy. */
+  readonly rotations: readonly { readonly host: string; readonly backends: readonly string[] }[];
+}
+
 export interface FailureResult {
   readonly failure: Failure;
   /** The hosts that were powered off. */
@@ -56,6 +71,7 @@ export interface FailureResult {
   readonly writes: ApiImpact;
   /** Why the API survived or didn't. It also names the worst affected workload. */
   readonly why: string;
+  readonly damage: Damage;
   /** Only those that were affected, worst first. */
   readonly workloads: readonly WorkloadImpact[];
   readonly blockedDrains: readonly BlockedDrain[];

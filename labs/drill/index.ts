@@ -20,6 +20,7 @@ import { ApiClient } from '../host/probe/api-client.ts';
 import type { FailureRequest } from '../host/protocol/drill.ts';
 import { watchApi } from './api-impact.ts';
 import { causeFailure } from './cause-failure.ts';
+import { readDamage } from './damage.ts';
 import { DrillCluster } from './drill-cluster.ts';
 import { API_UNINVOLVED, explainApi } from './explain-api.ts';
 import { explainWorst } from './explain-workload.ts';
@@ -46,6 +47,7 @@ export function* runFailure(request: FailureRequest, profile: Profile): HostTask
   // Nothing is replaced without the API, so there's no point in waiting for it.
   const isApiDown = writes.verdict === 'down';
   if (!isApiDown) yield* watch.awaitRecovery();
+  const damage = readDamage(lab);
   const impacts = watch.impacts(isApiDown);
   const worst = explainWorst(impacts, blockedDrains);
   // A few lost replicas are worth a sentence only if there's nothing to say about the API.
@@ -58,6 +60,7 @@ export function* runFailure(request: FailureRequest, profile: Profile): HostTask
     reads,
     writes,
     why,
+    damage,
     workloads: impacts,
     blockedDrains,
     commands,

@@ -8,6 +8,7 @@ import { mayBePinned } from '../../labs/designer/workload-rules.ts';
 import type { Workloads } from '../../labs/designer/workloads.ts';
 import { explainBlock } from '../../labs/drill/blocked-drains.ts';
 import { readManifests } from '../../labs/drill/manifests/index.ts';
+import { NO_DAMAGE } from './fake-drill.ts';
 
 const object = (apiVersion: string, kind: string, rest: object): object => ({
   apiVersion,
@@ -138,6 +139,7 @@ test('replicas that a plain drain takes down together need a budget', () => {
     reads: ok,
     writes: ok,
     why: '',
+    damage: NO_DAMAGE,
     lost: [],
     blockedDrains: [],
     commands: [],

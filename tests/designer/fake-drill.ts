@@ -33,6 +33,12 @@ export function hit(effect: WorkloadImpact['effect'], seconds?: number): Workloa
   return { workload: web, effect, why: 'A replica was lost.', ...(seconds && { seconds }) };
 }
 
+export const NO_DAMAGE: FailureResult['damage'] = {
+  components: [],
+  etcd: { members: 3, available: 3, needed: 2 },
+  rotations: [],
+};
+
 /** A finished drill in which nothing happened, apart from `changes`, by failure id. */
 export function makeDrill(
   design: Design,
@@ -46,6 +52,7 @@ export function makeDrill(
     reads: ok,
     writes: ok,
     why: 'etcd kept its quorum.',
+    damage: NO_DAMAGE,
     workloads: [],
     blockedDrains: [],
     commands: [],

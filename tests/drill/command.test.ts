@@ -16,6 +16,7 @@ import {
   readOptions,
   type Options,
 } from '../../labs/drill/command/options.ts';
+import { NO_DAMAGE } from '../designer/fake-drill.ts';
 
 const folder = fs.mkdtempSync(join(tmpdir(), 'quorate-drill-'));
 afterAll(() => fs.rmSync(folder, { recursive: true }));
@@ -105,6 +106,7 @@ const drill: Drill = {
     {
       failure: { id: 'zone/zone-a', title: 'Lose zone-a', kind: 'zone', zone: 'zone-a' },
       lost: [],
+      damage: NO_DAMAGE,
       reads: down,
       writes: down,
       why: '',

@@ -1,12 +1,12 @@
 /* What the diagram says about each host and about quorum, for a design and one of its failures. */
 import { hostsOf, membersOf, type Design, type Host } from '../../../labs/designer/design.ts';
 import type { FailureResult } from '../../../labs/designer/results.ts';
-import { quorum } from '../../../labs/rules/quorum.ts';
 import type { ComponentName } from '../../../labs/host/protocol/protocol.ts';
+import { quorum } from '../../../labs/rules/quorum.ts';
 
 export interface ComponentState {
   readonly name: ComponentName;
-  /** Set if it's running but can't do its job. */
+  /** Set if its host has power, but it can't do its job. */
   readonly problem?: string;
   /** The API servers that a load balancer still uses. */
   readonly note?: string;
@@ -30,61 +30,43 @@ export interface DiagramState {
   readonly partitioned: string | undefined;
 }
 
+/** The design says what to draw. Whatever is wrong with it comes from the simulation's result. */
 export function diagramStateOf(
   design: Design,
-  result?: Pick<FailureResult, 'failure' | 'lost'>,
+  result?: Pick<FailureResult, 'damage' | 'failure' | 'lost'>,
 ): DiagramState {
-  const partitioned = result?.failure.kind === 'partition' ? result.failure.zone : undefined;
-  const all = hostsOf(design);
-  const isOff = ({ name }: Host): boolean => result?.lost.includes(name) === true;
-  // A partition is between zones, so a host in no zone reaches both sides.
-  const reachedFrom = ({ zone }: Host, hosts: readonly Host[]): Host[] =>
-    hosts.filter(
-      (other) =>
-        !isOff(other) &&
-        (!zone || !other.zone || (zone === partitioned) === (other.zone === partitioned)),
-    );
-  const members = membersOf(design);
-  const needed = quorum(members.length);
-  const hasQuorum = (member: Host): boolean => reachedFrom(member, members).length >= needed;
-  const isReady = (server: Host): boolean =>
-    (design.etcd === 'stacked' ? [server] : reachedFrom(server, members)).some(hasQuorum);
-  const backendsOf = (balancer: Host): Host[] =>
-    reachedFrom(balancer, hostsOf(design, 'control-plane')).filter(isReady);
-  const componentsOf = (host: Host): ComponentState[] => {
-    const component = (name: ComponentName, isWorking: boolean, problem: string): ComponentState =>
-      isWorking || isOff(host) ? { name } : { name, problem };
-    const etcd = component('etcd', hasQuorum(host), 'no quorum');
-    switch (host.role) {
-      case 'worker': {
-        const balancers = reachedFrom(host, hostsOf(design, 'balancer'));
-        return [
-          component(
-            'kubelet',
-            balancers.some((one) => backendsOf(one).length > 0),
-            'no API',
-          ),
-        ];
-      }
-      case 'balancer': {
-        const names = backendsOf(host).map(({ name }) => name);
-        const haproxy = component('haproxy', names.length > 0, 'no backend');
-        const hasNote = result !== undefined && !isOff(host) && names.length > 0;
-        const keepalived = design.loadBalancers > 1 ? [{ name: 'keepalived' } as const] : [];
-        return [hasNote ? { ...haproxy, note: `to ${names.join(', ')}` } : haproxy, ...keepalived];
-      }
-      case 'etcd':
-        return [etcd];
-      case 'control-plane': {
-        const server = component('kube-apiserver', isReady(host), 'not ready');
-        return design.etcd === 'stacked' ? [server, etcd] : [server];
-      }
-    }
+  const { damage, failure, lost = [] } = result ?? {};
+  const stateOf = (host: string, name: ComponentName): ComponentState => {
+    if (!damage || lost.includes(host)) return { name };
+    const broken = damage.components.find((other) => other.host === host && other.name === name);
+    if (broken) return { name, problem: broken.condition };
+    const rotation = name === 'haproxy' && damage.rotations.find((other) => other.host === host);
+    return rotation ? { name, note: `to ${rotation.backends.join(', ')}` } : { name };
   };
-  const groups = members.map((one) => (isOff(one) ? 0 : reachedFrom(one, members).length));
+  const hosts = hostsOf(design).map((host) => ({
+    ...host,
+    isOff: lost.includes(host.name),
+    components: listDrawn(design, host).map((name) => stateOf(host.name, name)),
+  }));
+
+  const planned = membersOf(design).length;
+  const { available = planned, members = planned, needed = quorum(planned) } = damage?.etcd ?? {};
   return {
-    hosts: all.map((host) => ({ ...host, isOff: isOff(host), components: componentsOf(host) })),
-    quorum: { members: members.length, needed, connected: Math.max(...groups) },
-    partitioned,
+    hosts,
+    quorum: { members, needed, connected: available },
+    partitioned: failure?.kind === 'partition' ? failure.zone : undefined,
   };
+}
+
+function listDrawn({ etcd, loadBalancers }: Design, { role }: Host): ComponentName[] {
+  switch (role) {
+    case 'worker':
+      return ['kubelet'];
+    case 'balancer':
+      return loadBalancers > 1 ? ['haproxy', 'keepalived'] : ['haproxy'];
+    case 'etcd':
+      return ['etcd'];
+    case 'control-plane':
+      return etcd === 'stacked' ? ['kube-apiserver', 'etcd'] : ['kube-apiserver'];
+  }
 }

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { DEFAULT_DESIGN, resize, spread } from '../../../labs/designer/design.ts';
+import { DEFAULT_DESIGN } from '../../../labs/designer/design.ts';
 import { failuresOf } from '../../../labs/designer/failures.ts';
 import type { FailureResult } from '../../../labs/designer/results.ts';
-import { diagramStateOf } from '../../../src/designer/diagram/host-states.ts';
 import { tarArchive } from '../../../src/designer/export/tar-archive.ts';
 import { readWorkloads, storeWorkloads } from '../../../src/designer/manifests/stored-workloads.ts';
 import { columnsOf } from '../../../src/designer/results/verdicts.ts';
+import { NO_DAMAGE } from '../../designer/fake-drill.ts';
 import { Storage } from '../lab/timeline/storage.ts';
 
 const sample = new URL('../../host/stored/designer-workloads-1.json', import.meta.url);
@@ -48,36 +48,6 @@ test('earlier workloads don’t come back after a refused write', () => {
   expect(readWorkloads()).toBeUndefined();
 });
 
-test.each([
-  ['stacked', 'partition/zone-b', [], 2, ['cp-2 kube-apiserver', 'cp-2 etcd', 'worker-2 kubelet']],
-  [
-    'stacked',
-    'zone/zone-a',
-    ['cp-1', 'cp-3'],
-    1,
-    ['lb haproxy', 'cp-2 kube-apiserver', 'cp-2 etcd', 'worker-1 kubelet', 'worker-2 kubelet'],
-  ],
-  ['stacked', 'zone/zone-b', ['cp-2'], 2, []],
-  [
-    'external',
-    'partition/zone-b',
-    [],
-    2,
-    ['cp-2 kube-apiserver', 'etcd-2 etcd', 'worker-2 kubelet'],
-  ],
-  ['external', 'host/etcd', ['etcd-1'], 2, []],
-] as const)('the diagram of %s etcd shows %s', (etcd, id, lost, connected, degraded) => {
-  const design = spread(resize(DEFAULT_DESIGN, { etcd }), 2);
-  const failure = failuresOf(design).find((one) => one.id === id)!;
-  const { hosts, quorum } = diagramStateOf(design, { failure, lost });
-  expect(quorum).toEqual({ members: 3, needed: 2, connected });
-  expect(
-    hosts.flatMap(({ components, name }) =>
-      components.flatMap((one) => (one.problem ? `${name} ${one.name}` : [])),
-    ),
-  ).toEqual(degraded);
-});
-
 test('whatever wasn’t judged is counted next to what survived', () => {
   storageWith(STORED);
   const stored = readWorkloads()!;
@@ -89,6 +59,7 @@ test('whatever wasn’t judged is counted next to what survived', () => {
     reads: ok,
     writes: ok,
     why: '',
+    damage: NO_DAMAGE,
     lost: [],
     workloads: [],
     blockedDrains: [],
