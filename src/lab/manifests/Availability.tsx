@@ -1,13 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
-import type {
-  AvailabilityState,
-  Fault,
-  MachineSnapshot,
-} from '../../../labs/host/protocol/protocol.ts';
+import type { Fault, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { qualifiedName } from '../../diagram/appearance/format.ts';
 import { linkTo } from '../../link-to.ts';
 import type { LabSession } from '../session/lab-session.ts';
+import { listRows, type AvailabilityRow } from './availability-rows.ts';
 import { explain, STATUS_LABELS, summarize, worstFirst } from './availability-text.ts';
 import { formatFault } from '../../ui/format-fault.ts';
 import { useSceneUpdates } from '../session/use-scene-updates.ts';
@@ -22,8 +19,9 @@ function Table({ session }: { session: LabSession }) {
   const summary = useAnnounced('cluster', { topic: 'availability' });
   const pane = useRef<HTMLElement>(null);
   useSceneUpdates(pane, session);
-  const { cluster, machines = [] } = session.scene.value ?? {};
-  const all = cluster?.availability ?? [];
+  const scene = session.scene.value;
+  const machines = scene?.machines ?? [];
+  const all = scene ? listRows(scene) : [];
   const hasReplicas = (host: string): boolean =>
     all.some(({ replicas }) => replicas.some(({ node }) => node === host));
   const nodes = machines
@@ -116,7 +114,7 @@ function Row({
   workload,
   nodes,
 }: {
-  workload: AvailabilityState;
+  workload: AvailabilityRow;
   nodes: readonly MachineSnapshot[];
 }) {
   const { desired, kind, outage, replicas, serving, status } = workload;

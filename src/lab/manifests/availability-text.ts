@@ -1,6 +1,7 @@
-import type { AvailabilityState, MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
+import type { MachineSnapshot } from '../../../labs/host/protocol/protocol.ts';
 import { formatCountdown } from '../../diagram/appearance/format.ts';
 import { plural } from '../../ui/plural.ts';
+import type { AvailabilityRow } from './availability-rows.ts';
 
 export const STATUS_LABELS = {
   down: 'Down',
@@ -16,18 +17,18 @@ const JOB_KINDS = ['Job', 'CronJob'];
  * The table's rows: workloads that are down first, then those with a past outage, then other
  * unhealthy ones. The sort is stable, so rows rarely move.
  */
-export function worstFirst(all: readonly AvailabilityState[]): AvailabilityState[] {
-  const rank = ({ outage, status }: AvailabilityState): number =>
+export function worstFirst(all: readonly AvailabilityRow[]): AvailabilityRow[] {
+  const rank = ({ outage, status }: AvailabilityRow): number =>
     [status === 'down', outage !== undefined, status !== 'fine', true].indexOf(true);
   return all.filter(isCounted).sort((a, b) => rank(a) - rank(b));
 }
 
 /** Names what isn't counted too, so that "3 fine" is never read as an all-clear for it. */
-export function summarize(all: readonly AvailabilityState[]): string {
+export function summarize(all: readonly AvailabilityRow[]): string {
   return [countStatuses(all), describeUncounted(all)].filter(Boolean).join(' ');
 }
 
-function countStatuses(all: readonly AvailabilityState[]): string {
+function countStatuses(all: readonly AvailabilityRow[]): string {
   const counted = all.filter(isCounted);
   if (counted.length === 0) return 'No workloads yet.';
   const counts = Object.entries(STATUS_LABELS).flatMap(([status, label]) => {
@@ -39,7 +40,7 @@ function countStatuses(all: readonly AvailabilityState[]): string {
   return `${plural(counted.length, 'workload')}: ${counts.join(', ')}.${earlier}`;
 }
 
-function describeUncounted(all: readonly AvailabilityState[]): string {
+function describeUncounted(all: readonly AvailabilityRow[]): string {
   const kinds = all.flatMap((one) => (isCounted(one) ? [] : one.kind));
   const countOf = (kind: string): number => kinds.filter((one) => one === kind).length;
   const parts = JOB_KINDS.filter(countOf).map((kind) => plural(countOf(kind), kind));
@@ -52,23 +53,23 @@ function describeUncounted(all: readonly AvailabilityState[]): string {
   return parts.length > 0 ? `Not counted: ${parts.join(', ')}.` : '';
 }
 
-function isCounted({ status }: AvailabilityState): boolean {
+function isCounted({ status }: AvailabilityRow): boolean {
   return status !== 'uncounted';
 }
 
 /** Describes a workload's last outage, what it's waiting for and what it's at risk from now. */
-export function explain(workload: AvailabilityState, machines: readonly MachineSnapshot[]): string {
-  const { desired, serving, status, waitingFor = '' } = workload;
-  if (desired === 0 && status === 'fine') return 'Scaled to zero';
+export function explain(workload: AvailabilityRow, machines: readonly MachineSnapshot[]): string {
+  const { desired, failure, serving, status, waitingFor = '' } = workload;
+  if (desired === 0 && (status === 'fine' || failure)) return 'Scaled to zero';
   const notes = [
-    describeOutage(workload),
+    failure ?? describeOutage(workload),
     waitingFor.charAt(0).toUpperCase() + waitingFor.slice(1),
     ...(serving > 0 ? describeRisks(workload, machines) : []),
   ];
   return notes.filter(Boolean).join('. ');
 }
 
-function describeOutage({ kind, outage, replicas, status }: AvailabilityState): string {
+function describeOutage({ kind, outage, replicas, status }: AvailabilityRow): string {
   if (status === 'down' && kind === 'Pod') {
     return replicas.length > 0 ? 'No controller will replace it' : 'Gone: it had no controller';
   }
@@ -77,10 +78,7 @@ function describeOutage({ kind, outage, replicas, status }: AvailabilityState): 
   return `Was down for ${formatCountdown(outage.endUs - outage.startUs)}`;
 }
 
-function describeRisks(
-  workload: AvailabilityState,
-  machines: readonly MachineSnapshot[],
-): string[] {
+function describeRisks(workload: AvailabilityRow, machines: readonly MachineSnapshot[]): string[] {
   const { budget, desired, kind, majority, replicas, serving } = workload;
   const nodes = replicas.flatMap(({ isServing, node }) => (isServing && node) || []);
   const zones = nodes.flatMap((node) => machines.find(({ name }) => name === node)?.zone ?? []);
