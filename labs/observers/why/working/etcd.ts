@@ -1,4 +1,5 @@
 /* Why etcd accepts writes. */
+import { quorum as majorityOf } from '../../../rules/quorum.ts';
 import { etcdctlOn } from '../../../topology/empty-host.ts';
 import { CLIENT_PORT } from '../../health/etcd.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
@@ -26,7 +27,7 @@ export function whyEtcdWorks(world: World): Inquiry {
   const retired = findRetiredMembers(world);
   return {
     question: `Why does etcd ${still}work?`,
-    summary: `etcd ${still}has a quorum, with ${count}.`,
+    summary: `etcd ${still}has a quorum, with ${count}${formatRule(world, quorum)}.`,
     ...noteFirst(retired),
     findings: [
       describeQuorum(world, quorum),
@@ -50,16 +51,27 @@ export const findRetiredMembers = (world: World): Finding[] =>
 export const noteFirst = ([retired]: readonly Finding[]): Pick<Inquiry, 'note'> =>
   retired ? { note: formatSentence(retired) } : {};
 
-export function describeQuorum(world: World, { leader, members, needed, voters }: Quorum): Finding {
+/** Empty unless the quorum isn't a majority. */
+function formatRule({ kernel }: World, { needed, voters }: Quorum): string {
+  const isChanged = kernel.rules.isEdited('quorum') && needed !== majorityOf(voters);
+  return isChanged ? ' under the changed rule in `quorum.ts`' : '';
+}
+
+export function describeQuorum(world: World, quorum: Quorum): Finding {
+  const { leader, members, needed, voters } = quorum;
   const missing = world.hostsOf('etcd').filter((host) => !members.includes(host));
   const state = missing.some((host) => hostsRunning(world, 'etcd').includes(host))
     ? 'up and connected'
     : 'up';
   const all = voters === 2 ? 'Both' : `All ${spell(voters)}`;
+  const need = `${spell(needed)} etcd member${needed > 1 ? 's' : ''}${formatRule(world, quorum)}`;
+  const left =
+    members.length > 1
+      ? `those on ${formatHosts(members)} are`
+      : `the one on ${formatHosts(members)} is`;
   const text =
     members.length < voters
-      ? `A write needs ${spell(needed)} etcd members, and those on ` +
-        `${formatHosts(members)} are ${state}.`
+      ? `A write needs ${need}, and ${left} ${state}.`
       : `${voters === 1 ? 'etcd’s one member is' : `${all} etcd members are`} up, ` +
         'so writes succeed.';
   const faults = missing.flatMap((host) => {
