@@ -186,6 +186,39 @@ const bundleRules: Rule[] = [
   },
 ];
 
+const PROBLEMS = `${ACCOUNT}problems/`;
+/** The parts of the screen that say what's wrong with the cluster as a whole. */
+const DIAGNOSES = [
+  '^src/lab/narration/model/index\\.ts$',
+  '^src/lab/manifests/availability-rows\\.ts$',
+  '^labs/observers/why/working/cluster\\.ts$',
+];
+
+/** There's one list of problems, in one order. */
+const diagnosisRules: Rule[] = [
+  {
+    name: 'one-ranking',
+    comment: 'Only problems/index.ts may run a finder or rank. Start from its `listProblems`.',
+    from: { pathNot: `${PROBLEMS}index\\.ts$` },
+    to: {
+      path: [PROBLEMS, `${ACCOUNT}rank\\.ts$`],
+      pathNot: `${PROBLEMS}(?:index|problem-shape)\\.ts$`,
+    },
+  },
+  {
+    name: 'one-diagnosis',
+    comment: 'This presents problems, and may not judge the cluster. Start from `listProblems`.',
+    from: { path: ['^src/lab/(?:narration|manifests)/', '^src/designer/', ...DIAGNOSES] },
+    to: { path: `${ACCOUNT}(?:verdict|facts|subjects|recovery)\\.ts$`, ...atRunTime },
+  },
+  {
+    name: 'wordless-finders',
+    comment: 'English is made last. Word a problem in problem-wording/.',
+    from: { path: [PROBLEMS, `${ACCOUNT}rank\\.ts$`] },
+    to: { path: `${ACCOUNT}[^/]*wording` },
+  },
+];
+
 const packageRules: Rule[] = [
   ...Object.entries(packages).map(([names, folders]) => ({
     from: { path: '^labs/', pathNot: `^labs/(?:${folders})` },
@@ -262,8 +295,21 @@ function withExceptions(exceptions: Record<string, string>, rule: Rule): Rule[] 
 }
 
 export default {
-  forbidden: [...layerRules, ...componentRules, ...bundleRules, ...packageRules, ...siteRules],
+  forbidden: [
+    ...layerRules,
+    ...componentRules,
+    ...bundleRules,
+    ...diagnosisRules,
+    ...packageRules,
+    ...siteRules,
+  ],
   required: [
+    {
+      name: 'lists-problems',
+      comment: "This says what's wrong with the cluster, so it must start from `listProblems`.",
+      module: { path: DIAGNOSES },
+      to: { path: `${PROBLEMS}index\\.ts$` },
+    },
     {
       name: 'listed-folder',
       comment: 'This file is not in any layer. List its folder in dependency-cruiser.config.ts.',

@@ -6,6 +6,7 @@ import ts from 'typescript';
 import { at, isCode, visit, type Rule } from './source.ts';
 
 const NARRATION = 'src/lab/narration/';
+const PROBLEM_WORDING = 'labs/observers/account/problem-wording/';
 const WORDS = /^(?:lead|rest|clause|text|label)$/;
 /** These return words. */
 const FORMATTER = /^format[A-Z]/;
@@ -17,7 +18,8 @@ const STRING_METHODS = [
 const FILTER = 'isAside';
 
 export const checkSentences: Rule = (source) => {
-  if (!source.path.startsWith(NARRATION) || !isCode(source)) return [];
+  const isWording = [NARRATION, PROBLEM_WORDING].some((folder) => source.path.startsWith(folder));
+  if (!isWording || !isCode(source)) return [];
   // Outside the model, a subject is that of a question to _Why?_.
   const isModel = source.path.startsWith(`${NARRATION}model/`);
   const hasWords = (node: ts.Node): boolean => {
