@@ -16,6 +16,7 @@
  *                                 slow FROM TO MILLISECONDS, lossy FROM TO PERCENT
  *     ! jump-calendar 366         moves the date on every host by that many days
  *     ! cluster                   prints one line for each control-plane host
+ *     ! problems                  ranks the account's problems, and words the worst
  *     ! why pod/web -n shop       prints the chain from a symptom to its causes
  *     ! why cp-1 --at 01:30       the same, as of that time on the lab's clock
  *     ! why marks                 numbers the marks in the history
@@ -48,6 +49,7 @@ import { profile as vipProfile } from '../../labs/topology/profiles/kubernetes-v
 import { Session } from '../../labs/host/session.ts';
 import { clusterLines } from './cluster-lines.ts';
 import { replayHistory } from './driver-history.ts';
+import { problemLines } from './problem-lines.ts';
 
 const MILLISECOND = 1_000;
 const SECOND = 1_000 * MILLISECOND;
@@ -96,6 +98,8 @@ export class LabDriver {
       case 'check-causes':
         this.#checksCauses = true;
         return [];
+      case 'problems':
+        return problemLines(this.cluster, this.#readState);
       case 'cluster':
         return clusterLines(this.#opened.takeScene());
       default:
