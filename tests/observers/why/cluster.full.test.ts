@@ -143,3 +143,22 @@ test('a summary says when it names only one of two stopped components', () => {
     /^No controller manager is active, .* That isn’t the only problem\.$/,
   );
 });
+
+test('a separate fault gets its own cause, whether it’s survived or behind an outage', () => {
+  const lab = new LabDriver();
+  const causesAfter = (...lines: string[]): string => {
+    for (const line of lines) lab.run(line);
+    const { links } = lab.why({ subject: 'cluster' });
+    return links
+      .flatMap((link) => link.causes ?? [])
+      .map(({ text }) => text)
+      .join('\n');
+  };
+  lab.run('! open playground/stacked-3-2');
+  expect(
+    causesAfter('! power-off cp-3', '! wait 45s', '$ kubectl run typo --image=ngnix; sleep 10'),
+  ).toMatch(/created the pod typo.*powered off cp-3/s);
+  expect(causesAfter('! power-off cp-2', '! wait 15s', '! freeze worker-1 kube-proxy')).toMatch(
+    /powered off cp-2.*froze kube-proxy/s,
+  );
+});

@@ -25,7 +25,7 @@ const PREDICATES: Readonly<Record<PodBlock['kind'], readonly [one: string, many:
   'cannot-start': ['can’t start', 'can’t start'],
 };
 
-/** @param isOutOfMemory The status alternates with CrashLoopBackOff, so an event may know better. */
+/** @param isOutOfMemory The status alternates with CrashLoopBackOff, but an event stays. */
 export function describeStuckPods(
   scene: Scene,
   { block, pods }: ProblemOf<'stuck-pods'>,

@@ -1,9 +1,8 @@
 /*
  * Tells a second fault from the causes and effects of the first.
  *
- * Only a fault that nothing else in the cluster brings about can be separate, such as a host without
- * power or a stopped process. And it isn't if the first problem may stem from it. When in doubt,
- * this says nothing.
+ * Only a fault that nothing else in the cluster brings about can be separate, such as a host
+ * without power or a stopped process. Even that isn't, if the first problem may stem from it.
  */
 import type { Scene } from '../../scene-shape.ts';
 import type { ComponentName } from '../../state/state-shape.ts';

@@ -28,7 +28,7 @@ export function withOtherHalf(scene: Scene, sentence: Sentence): Sentence {
     : sentence;
 }
 
-/** Names the worst fault that has nothing to do with the sentence's own, if the reader may see it. */
+/** Names the worst fault that's separate from the sentence's own, if the reader may see it. */
 export function withSecondFault(moment: Moment, sentence: Sentence): Sentence {
   const { isSpoiler, scene } = moment;
   const { about, rest } = sentence;

@@ -104,7 +104,9 @@ test('an app’s outage says that the API works, whatever its cause', () => {
   const scene = withComponent({ ...healthy, health, machines }, kubelet);
   const halves = /^Some shop requests fail: worker-1 lost power\.[^.]*\. The API still works\.$/;
   expect(say(scene)).toMatch(halves);
-  expect(say(withComponent(scene, { ...server, status: 'stopped' }))).toMatch(halves);
+  expect(say(withComponent(scene, { ...server, status: 'stopped' }))).toBe(
+    `${say(scene)} Also, the API server on cp-1 is stopped.`,
+  );
   const unknown = { ...health, api: { level: 'unknown' } } as const;
   expect(say({ ...scene, health: unknown })).not.toContain('API still works');
 });

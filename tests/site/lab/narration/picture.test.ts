@@ -69,6 +69,20 @@ test('a failover that isn’t drawn doesn’t replace what the cluster survived'
   expect(say(waiting, { focus: ETCD })).toContain('without cp-3. etcd has 2 of 3 members');
 });
 
+test('nor does it replace the reader’s last change', async () => {
+  const scene = await sceneAtStart('external');
+  const components = scene.cluster!.components.map((one) =>
+    one.name === 'kube-controller-manager'
+      ? { ...one, role: 'standby' as const, isLeaseUnread: true as const }
+      : one,
+  );
+  const waiting = { ...scene, cluster: { ...scene.cluster!, components } };
+  const events = [eventAt(scene.atUs, { kind: 'power', hosts: ['etcd-2'], isOn: true }, 4)];
+  expect(say(waiting, { events })).toMatch(/^No controller manager is active/);
+  expect(say(waiting, { events, focus: ETCD })).toMatch(/^etcd-2 is back/);
+  expect(say(waiting, { focus: ETCD })).not.toContain('healthy');
+});
+
 test('uncordoning a node recalls the budget that held up its drain', async () => {
   const [before, scene] = [
     await sceneAfter('upgrade', 'worker'),

@@ -24,7 +24,9 @@ function sceneWith(scheduler: ComponentState['status'], available: number): Scen
 test('a lab that opens broken names its most important fault', () => {
   expect(say(healthy)).toMatch(/^The cluster is healthy/);
   expect(say(sceneWith('stopped', 3))).toMatch(/^No scheduler is active/);
-  expect(say(sceneWith('stopped', 1))).toBe('Writes fail: etcd has 1 of 3 members, and needs 2.');
+  expect(say(sceneWith('stopped', 1))).toBe(
+    'Writes fail: etcd has 1 of 3 members, and needs 2. Also, the scheduler on cp-1 is stopped.',
+  );
 });
 
 const app = { name: 'shop', level: 'up', isServed: true } as const;
