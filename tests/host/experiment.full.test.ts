@@ -48,8 +48,8 @@ test('a redirection, apart from the restart on its line', () => {
 sampled(test)('a change whose undo then has nothing to undo', () => {
   const lab = play(
     '! open playground/stacked-1-2',
-    '$ ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml /tmp; sleep 40',
-    '$ ssh cp-1 mv /tmp/etcd.yaml /etc/kubernetes/manifests',
+    '$ ssh cp-1 mv /etc/kubernetes/manifests/etcd.yaml .; sleep 40',
+    '$ ssh cp-1 mv etcd.yaml /etc/kubernetes/manifests',
   );
   expect(check(lab, 'api').slice(0, 2)).toEqual([
     expect.stringMatching(/^Cause: .* moved `.etc.kubernetes.manifests.etcd/),

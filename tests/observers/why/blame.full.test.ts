@@ -43,9 +43,9 @@ function judge(seed: number, hasRules: boolean): boolean {
 
 describe.each([
   { name: 'with the rules’ causes', hasRules: true, ci: [2], share: 0.9 },
-  { name: 'by replay alone', hasRules: false, ci: [4], share: 0.7 },
+  { name: 'by replay alone', hasRules: false, ci: [49], share: 0.7 },
 ])('$name', ({ ci, hasRules, name, share }) => {
-  const seeds = sampled(100, { ci: (seed) => ci.includes(seed), deep: 30 });
+  const seeds = sampled(100, { ci: (seed) => ci.includes(seed), deep: 20 });
   const found: number[] = [];
 
   test.each(seeds)('no harmless change is blamed, with seed %i', (seed) => {

@@ -1,6 +1,6 @@
 /* Which replays are picked, and what's concluded, in a made-up lab whose faults are known. */
 import { expect, test } from 'vitest';
-import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
+import { runPreloaded, SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { formatCauses } from '../../../labs/host/reporter/why-text.ts';
 import type {
   Plan,
@@ -11,7 +11,7 @@ import { REPLAYS_MAX, searchForCause } from '../../../labs/observers/why/experim
 import { afterCheck } from '../../../labs/observers/why/experiment/verdict.ts';
 
 interface Case {
-  /** In order. A name that starts with `edit` or `restart` is of that kind. */
+  /** In order. Each name starts with its kind, unless that's 'other'. */
   readonly changes: string;
   readonly proposed?: string;
   /** The subject fails once all of the changes in any one of these have been made. */
@@ -23,11 +23,12 @@ function conclude({ changes, faults, proposed = '', unclear }: Case) {
   const names = changes.split(' ');
   const suspects = names.map((name, input): Suspect => ({
     input,
-    beforeUs: input,
+    beforeUs: input * 10 * SECOND,
     changes: [input],
     blamedAs: proposed.split(' ').includes(name) ? [name] : [],
     cause: { text: name, atUs: input + 1, input },
-    kind: (['edit', 'restart'] as const).find((kind) => name.startsWith(kind)) ?? 'other',
+    kind:
+      (['edit', 'restart', 'rollout'] as const).find((kind) => name.startsWith(kind)) ?? 'other',
     scopes: ['cp-1'],
     isRelated: true,
     isMinor: false,
@@ -96,6 +97,17 @@ test.each<[string, Case, string]>([
     { changes: 'edit1 edit2 restart', proposed: 'edit1', faults: ['edit1 edit2 restart'] },
     'Cause: edit2, Trigger: restart, Checked',
   ],
+  [
+    'a rollout that worked until a later edit',
+    { changes: 'rollout edit restart', faults: ['rollout edit restart'] },
+    'Cause: edit, Trigger: restart, Checked',
+  ],
+  [
+    'a rollout that only loads an edit',
+    { changes: 'edit rollout', faults: ['edit rollout'] },
+    'Cause: edit, Trigger: rollout, Checked',
+  ],
+  ['a bad rollout', { changes: 'edit rollout', faults: ['rollout'] }, 'Cause: rollout, Checked'],
   ['a restart alone', { changes: 'restart', faults: ['restart'] }, 'Trigger: restart, Unproved'],
   ['more faults than replays', { changes: 'a b c d e', faults: [...'abcde'] }, 'Unproved'],
   [

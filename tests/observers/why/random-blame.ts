@@ -74,7 +74,7 @@ const families: readonly Family[] = [
         trigger: RESTART_KUBELET,
       },
       { line: `${ON_WORKER} systemctl disable kubelet`, trigger: '! reboot worker-1' },
-      { line: `${ON_WORKER} chmod -x /usr/bin/kubelet`, trigger: RESTART_KUBELET },
+      { line: `${ON_WORKER} mv /usr/bin/kubelet /root`, trigger: RESTART_KUBELET },
     ],
   },
   {

@@ -124,12 +124,12 @@ function noteWrite(
   if (!object) return undefined;
   const isDeletion = !after || after.metadata.deletionTimestamp !== undefined;
   const isUpdate = before !== undefined && !isDeletion;
-  const startsPods = isUpdate ? isRollout(before, object) : isDeletion && object.kind === 'Pod';
+  const isPodDeletion = isDeletion && object.kind === 'Pod';
   return {
     origin,
     did: describeWrite(isDeletion ? { ...origin, what: { before, after: undefined } } : origin)!
       .did,
-    kind: startsPods ? 'restart' : 'edit',
+    kind: isPodDeletion ? 'restart' : isUpdate ? kindOfUpdate(before, object) : 'edit',
     scopes: [API_SCOPE],
     target: `${object.kind}/${object.metadata.name}`,
     isMinor: isUpdate && isSame(contentOf(before), contentOf(object)),
@@ -140,14 +140,16 @@ function noteWrite(
 
 const contentOf = (object: KubeObject): object => ({ ...object, metadata: null, status: null });
 
-/** Whether an update only makes a workload start more or new pods from the same spec. */
-function isRollout(before: KubeObject, after: KubeObject): boolean {
-  const [old, now] = [templateOf(before), templateOf(after)];
-  if (!old || !now || after.kind === 'Pod') return false;
+/** It's a restart if it only makes a workload start more or new pods from the same spec. */
+function kindOfUpdate(before: KubeObject, after: KubeObject): Suspect['kind'] {
+  const old = templateOf(before);
+  const now = templateOf(after);
+  if (!old || !now || after.kind === 'Pod') return 'edit';
+  if (!isSame(old.spec, now.spec)) return 'rollout';
   const replicasOf = ({ spec }: KubeObject): number =>
     (spec as { replicas?: number }).replicas ?? 0;
   const isRestarted = !isSame(old.metadata?.annotations ?? {}, now.metadata?.annotations ?? {});
-  return isSame(old.spec, now.spec) && (isRestarted || replicasOf(after) > replicasOf(before));
+  return isRestarted || replicasOf(after) > replicasOf(before) ? 'restart' : 'edit';
 }
 
 function noteFault(origin: Change<'fault'>): NotedChange {

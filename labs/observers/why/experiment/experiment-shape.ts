@@ -17,8 +17,11 @@ export interface Suspect {
   readonly blamedAs: readonly string[];
   /** What to say if no rule describes it. */
   readonly cause: WhyCause;
-  /** An 'edit' can lie unused until a 'restart' in its scope loads it. */
-  readonly kind: 'edit' | 'restart' | 'other';
+  /**
+   * An 'edit' can lie unused until a 'restart' in its scope loads it. A 'rollout' is both at once:
+   * it changes a pod template, and so replaces the pods.
+   */
+  readonly kind: 'edit' | 'restart' | 'rollout' | 'other';
   /** The hosts that it changed, or `API_SCOPE`. */
   readonly scopes: readonly string[];
   /** Set if it changed a host or an object that the answer is about. */

@@ -1,10 +1,12 @@
 /* Picks the replays, likeliest first. Each costs seconds, so there are few. */
-import type { HostTask } from '../../../cluster/kernel/index.ts';
+import { SECOND, type HostTask } from '../../../cluster/kernel/index.ts';
 import { API_SCOPE } from './changes.ts';
 import type { Plan, Trial } from './experiment-shape.ts';
 
 export const REPLAYS_MAX = 4;
 const LATER_EDITS_MAX = 2;
+/** By then, a rollout has had its first effects. */
+const ROLLOUT_US = 5 * SECOND;
 
 export type Replay = (omitted: readonly number[]) => HostTask<Trial>;
 
@@ -65,8 +67,7 @@ class Search {
     }
     if (!guide || !hasWorked(plan, this.trials)) return;
 
-    const untried = new Set(plan.suspects.keys());
-    for (const at of plan.proposed) untried.delete(at);
+    const untried = new Set(listCandidates(plan, guide));
     while (untried.size > 0 && !this.cure) {
       const next = findLikeliest(plan, guide, [...untried]);
       untried.delete(next);
@@ -132,14 +133,27 @@ class Search {
 
 const lastWorked = ({ workedBefore }: Trial): number => workedBefore.at(-1) ?? -1;
 
-function isLoadedBy({ suspects }: Plan, editAt: number, restartAt: number): boolean {
-  const edit = suspects[editAt]!;
-  const restart = suspects[restartAt];
+/** A rollout that the subject survived may have let a later change do harm, but isn't at fault. */
+function listCandidates({ proposed, suspects }: Plan, guide: Trial): number[] {
+  const workedUs = suspects[lastWorked(guide)]?.beforeUs ?? 0;
+  return suspects.flatMap(({ beforeUs, kind }, at) =>
+    proposed.includes(at) || (kind === 'rollout' && beforeUs + ROLLOUT_US <= workedUs) ? [] : at,
+  );
+}
+
+/** Whether a change may only have brought an earlier fault out. A rule knows a bad rollout. */
+export function mayBeTrigger({ proposed, suspects }: Plan, at: number): boolean {
+  const kind = suspects[at]?.kind;
+  return kind === 'restart' || (kind === 'rollout' && !proposed.includes(at));
+}
+
+function isLoadedBy(plan: Plan, editAt: number, restartAt: number): boolean {
+  const edit = plan.suspects[editAt]!;
   return (
     editAt < restartAt &&
     edit.kind === 'edit' &&
-    restart?.kind === 'restart' &&
-    edit.scopes.some((scope) => restart.scopes.includes(scope))
+    mayBeTrigger(plan, restartAt) &&
+    edit.scopes.some((scope) => plan.suspects[restartAt]!.scopes.includes(scope))
   );
 }
 

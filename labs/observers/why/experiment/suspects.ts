@@ -104,7 +104,7 @@ function toSuspect(
     changes: changes.map(({ origin }) => origin.number),
     ...(undoes.length === changes.length && { undoes }),
     cause: describeCause(world, { origin: named[0]!.origin, did: describeChanges(named) }),
-    kind: kinds.has('other') ? 'other' : kinds.has('edit') ? 'edit' : 'restart',
+    kind: (['other', 'rollout', 'edit'] as const).find((kind) => kinds.has(kind)) ?? 'restart',
     scopes,
     isRelated: [...scopes, ...targets].some((place) => places.has(place)),
     isMinor: major.length === 0,

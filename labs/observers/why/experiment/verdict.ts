@@ -2,7 +2,7 @@
 import type { WhyAnswer, WhyCause, WhyCheck, WhyLink } from '../why-shape.ts';
 import type { Plan, Trial } from './experiment-shape.ts';
 import { causesIn } from './plan.ts';
-import { buildsOn, findTrial, hasWorked, isCure } from './search.ts';
+import { buildsOn, findTrial, hasWorked, isCure, mayBeTrigger } from './search.ts';
 
 type Standing = NonNullable<WhyCause['standing']>;
 
@@ -72,11 +72,11 @@ function judge(plan: Plan, trials: readonly Trial[]): Map<number, Standing> {
   }
 
   // A healthy component survives a restart, so only a rule can tell that one is all there is to it.
-  const isRestart = (at: number): boolean => suspects[at]!.kind === 'restart';
   const hasEdit = [...standings.keys()].some((at) => suspects[at]!.kind === 'edit');
-  for (const at of [...standings.keys()].filter(isRestart)) {
+  for (const at of [...standings.keys()].filter((other) => mayBeTrigger(plan, other))) {
     const isAlone = cures.some(({ omitted }) => omitted.length === 1 && omitted[0] === at);
-    if (!proposed.includes(at) || (hasEdit && isAlone)) standings.set(at, 'trigger');
+    const isUnexplained = suspects[at]!.kind === 'restart' && !proposed.includes(at);
+    if (isUnexplained || (hasEdit && isAlone)) standings.set(at, 'trigger');
   }
   return standings;
 }
