@@ -19,6 +19,8 @@ const START_FAILURE = /Err|BackOff|Invalid/;
 /** A workload, or the bare pods that share an `app` label. */
 export interface App {
   readonly name: string;
+  /** Set if an app in another namespace has the same name. */
+  readonly namespace?: string;
   /** The workload, or else the first pod. */
   readonly object: KubeObject;
   readonly pods: Pod[];
@@ -71,7 +73,11 @@ export function listApps(stored: StoredObjects, kernel: Kernel): App[] {
       ({ object, service }) => service ?? (object as Partial<Deployment>).spec?.replicas !== 0,
     )
     .filter(hasStarted);
-  return rankApps(started, kernel);
+  const counts = new Map<string, number>();
+  for (const { name } of apps.values()) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return rankApps(started, kernel).map((app) =>
+    counts.get(app.name)! > 1 ? { ...app, namespace: app.object.metadata.namespace! } : app,
+  );
 }
 
 function isSuccessor(service: Service, { metadata }: Service, pods: readonly Pod[]): boolean {

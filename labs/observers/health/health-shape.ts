@@ -7,7 +7,7 @@ export interface Health {
   /** Absent while the cluster runs no application. */
   readonly app?: AppHealth;
   /** The apps that the reader may turn to next, so that their strips have a past. */
-  readonly otherApps?: readonly Pick<AppHealth, 'name' | 'level'>[];
+  readonly otherApps?: readonly Pick<AppHealth, 'name' | 'namespace' | 'level'>[];
 }
 
 /**
@@ -30,6 +30,8 @@ export interface ServiceHealth {
 
 export interface AppHealth extends ServiceHealth {
   readonly name: string;
+  /** Set if an app in another namespace has the same name. */
+  readonly namespace?: string;
   /** Whether requests are routed to it. If not, the level is about its pods alone. */
   readonly isServed: boolean;
   /** All of its pods were evicted, and it has no controller to replace them. */

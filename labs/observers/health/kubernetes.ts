@@ -37,8 +37,15 @@ export function followKubernetes(
       etcd.update();
       apps = choose(stored.owners(), stored.pods(), stored.services(), writes);
     }
-    const [app, ...others] = apps.flatMap((one, at) => checks[at]!(one, entry) ?? []);
-    const otherApps = others.map(({ level, name }) => ({ name, level }));
+    const [app, ...others] = apps.flatMap((chosen, at) => {
+      const health = checks[at]!(chosen, entry);
+      return health ? { ...health, ...(chosen.namespace && { namespace: chosen.namespace }) } : [];
+    });
+    const otherApps = others.map(({ level, name, namespace }) => ({
+      name,
+      level,
+      ...(namespace && { namespace }),
+    }));
     return { api, ...(app && { app }), ...(others.length > 0 && { otherApps }) };
   };
 }

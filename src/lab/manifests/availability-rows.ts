@@ -16,7 +16,10 @@ export function listRows(scene: Scene): AvailabilityRow[] {
     (problem) => problem.kind === 'app' || problem.kind === 'other-app',
   );
   return (scene.cluster?.availability ?? []).map((row) => {
-    const outage = outages.find(({ app }) => isPartOf(scene, row, app.name));
+    const outage = outages.find(
+      ({ app }) =>
+        (app.namespace ?? row.namespace) === row.namespace && isPartOf(scene, row, app.name),
+    );
     return outage ? withOutage(row, outage) : row;
   });
 }

@@ -94,4 +94,8 @@ test('Availability doesn’t call an app fine while its strip says that it’s d
   expect(shop()).toMatchObject({ status: 'down', serving: 2 });
   expect(explain(shop(), [])).toMatch(/^Requests fail: .* target port, 81/);
   expect(summarize(listRows(lab.scene()))).toBe('1 workload: 1 down.');
+
+  lab.sh('kubectl create ns staging; kubectl -n staging create deploy shop --image=nginx; sleep 9');
+  const rows = listRows(lab.scene()).map(({ namespace, status }) => `${namespace} ${status}`);
+  expect(rows.sort()).toEqual(['default down', 'staging fine']);
 });

@@ -47,7 +47,7 @@ type Outage =
   /** Without a `cause`, the app's own obstacle is the best explanation. */
   | { readonly kind: 'app'; readonly app: AppHealth; readonly cause?: Problem | undefined }
   /** An app that doesn't have the strip. */
-  | { readonly kind: 'other-app'; readonly app: Pick<AppHealth, 'level' | 'name'> };
+  | { readonly kind: 'other-app'; readonly app: Pick<AppHealth, 'level' | 'name' | 'namespace'> };
 
 type SetupGap =
   | { readonly kind: 'joining'; readonly host: string }
