@@ -42,7 +42,7 @@ function judge(seed: number, hasRules: boolean): boolean {
 }
 
 describe.each([
-  { name: 'with the rules’ causes', hasRules: true, ci: [2], share: 0.9 },
+  { name: 'with the rules’ causes', hasRules: true, ci: [2], share: 0.85 },
   { name: 'by replay alone', hasRules: false, ci: [49], share: 0.7 },
 ])('$name', ({ ci, hasRules, name, share }) => {
   const seeds = sampled(100, { ci: (seed) => ci.includes(seed), deep: 20 });

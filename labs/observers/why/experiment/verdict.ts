@@ -117,7 +117,7 @@ function describeMisses({ answer, proposed }: Plan, trials: readonly Trial[], su
   const count = causesIn(answer).filter(isChange).length;
   const changes = count > 1 ? 'these changes' : 'that change';
   if (isRuledOut) {
-    return `In a replay of this lab, ${subject} also fails without ${changes}, so something else is wrong.`;
+    return `In a replay of this lab, ${subject} also fails without ${changes}, though maybe for another reason.`;
   }
   if (count > 0)
     return `Replays of this lab couldn’t show that ${subject} works without ${changes}.`;
