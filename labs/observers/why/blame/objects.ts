@@ -90,8 +90,29 @@ export function blameField<T extends KubeObject>(
 export function describeWrite(origin: Change<'object'> | undefined): Cause | undefined {
   const { after, before } = origin?.what ?? {};
   const object = after ?? before;
+  if (before && after && !after.metadata.deletionTimestamp) {
+    return { origin, did: describeUpdate(before, after) };
+  }
   const verb = !after ? 'deleted' : before ? 'changed' : 'created';
   return object && { origin, did: `${verb} ${describeObject(object)}` };
+}
+
+export const replicasOf = ({ spec }: KubeObject): number | undefined =>
+  (spec as { replicas?: number } | undefined)?.replicas;
+
+/** Names what changed in a workload, if that's only its size or only an image. */
+function describeUpdate(before: KubeObject, after: KubeObject): string {
+  const subject = describeObject(after);
+  const differsOnlyIn = (field: string): boolean => {
+    const format = ({ spec }: KubeObject): string =>
+      JSON.stringify(spec ?? null, (key, value: unknown) => (key === field ? undefined : value));
+    const isAlike = isSame(JSON.parse(format(before)), JSON.parse(format(after)));
+    return isAlike && !isSame(before.spec ?? null, after.spec ?? null);
+  };
+  if (differsOnlyIn('replicas')) {
+    return `scaled ${subject} from ${replicasOf(before)} to ${replicasOf(after)}`;
+  }
+  return differsOnlyIn('image') ? `changed the image of ${subject}` : `changed ${subject}`;
 }
 
 export function blameCreation(world: World, object: KubeObject): Cause | undefined {
@@ -136,6 +157,8 @@ export function blamePodField(
   object: KubeObject,
   field: Field<Template>,
 ): ObjectCause | undefined {
+  // A refused command has only a namespace to show.
+  if (!object.kind) return undefined;
   const read = (version: KubeObject): unknown => {
     const template = templateOf(version);
     return template && field.read(template);

@@ -1,5 +1,6 @@
 /* Why the API server refused a request. Its message says which stage did. */
 import type { KubeObject, Node, PodDisruptionBudget } from '../../../cluster/api/index.ts';
+import { blameBudget, blameQuota } from '../blame/margins.ts';
 import {
   argumentsOf,
   blameCreation,
@@ -9,13 +10,13 @@ import {
   describeObject,
   keyOf,
 } from '../blame/objects.ts';
-import { latestOf, present, quote, type Finding } from '../finding.ts';
+import { formatCount, latestOf, present, quote, type Cause, type Finding } from '../finding.ts';
 import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { describeCordonLeft } from './drains.ts';
 import { whyMissing } from './containers.ts';
 import { whyCordoned } from './nodes.ts';
-import { whyPodsFail } from './controllers.ts';
+import { podsOf, whyPodsFail } from './controllers.ts';
 import { whyOverloaded } from './overload.ts';
 import { whyEtcdFails } from './quorum.ts';
 import { whyForbidden } from './rbac.ts';
@@ -47,20 +48,42 @@ export function whyRefused(world: World, message: string, object: KubeObject): F
   return present([finding]);
 }
 
-function whyOverQuota(
+/** An edit is at fault, and not the policy, if the workload had pods admitted under that. */
+function blameViolation(
   world: World,
-  message: string,
-  { metadata }: KubeObject,
-): Finding | undefined {
+  workload: KubeObject,
+  policy: Cause | undefined,
+  edit: Cause | undefined,
+): Cause | undefined {
+  if (!policy?.origin) return edit;
+  const { atUs, number } = policy.origin;
+  const isLater = (cause: Cause | undefined): boolean => (cause?.origin?.number ?? 0) > number;
+  if (!isLater(edit)) return policy;
+  const isNewer = isLater(blameCreation(world, workload));
+  const wasAdmitted = podsOf(world, workload).some(
+    ({ metadata }) => isNewer || world.timeOf(metadata.creationTimestamp) >= atUs,
+  );
+  return wasAdmitted ? edit : policy;
+}
+
+function whyOverQuota(world: World, message: string, object: KubeObject): Finding | undefined {
   const [, name, detail = ''] = /(?:exceeded|failed) quota: ([\w.-]+)[,:] (.*)/.exec(message) ?? [];
-  const quota = name && world.object(keyOf('ResourceQuota', metadata.namespace, name));
+  const quota = name && world.object(keyOf('ResourceQuota', object.metadata.namespace, name));
   if (!quota) return undefined;
+  const limits = blameField(world, quota, { name: 'those limits', read: ({ spec }) => spec });
+  const resources = blamePodField(world, object, {
+    did: (it) => `changed the resources of ${it}`,
+    read: ({ spec }) => spec.containers.map((container) => container.resources ?? null),
+  });
+  const cause = detail.startsWith('must specify')
+    ? blameViolation(world, object, limits, resources)
+    : blameQuota(world, object, detail, limits);
   return {
     text: `${capitalize(describeObject(quota))} doesn’t allow it.`,
     detail: quote(detail),
     topic: 'admission',
     evidence: [`kubectl describe ${argumentsOf(quota)}`, 'Hard'],
-    causes: [blameField(world, quota, { name: 'those limits', read: ({ spec }) => spec })],
+    causes: [cause],
   };
 }
 
@@ -88,7 +111,7 @@ function whyInsecure(world: World, message: string, object: KubeObject): Finding
       'and the pod doesn’t meet it.',
     topic: 'admission',
     evidence: [`kubectl get ${argumentsOf(namespace)} --show-labels`, `enforce=${level}`],
-    causes: [blameField(world, namespace, label) ?? settings],
+    causes: [blameViolation(world, object, blameField(world, namespace, label), settings)],
   };
 }
 
@@ -170,12 +193,15 @@ function describeBudget(world: World, budget: PodDisruptionBudget, pod: string):
         : `\`minAvailable: ${budget.spec.minAvailable}\``,
     read: ({ spec }) => [spec?.minAvailable ?? null, spec?.maxUnavailable ?? null],
   });
+  const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
+  const needed = formatCount(desiredHealthy, 'healthy pod');
+  const limit = setting ?? blameCreation(world, budget);
   return {
-    text: `${capitalize(describeObject(budget))} allows no disruption at present.`,
-    effect: `${pod} can’t be evicted`,
+    text: `${capitalize(describeObject(budget))} needs ${needed} and has ${currentHealthy}.`,
+    effect: `it allows no disruption, and ${pod} can’t be evicted`,
     topic: 'budgets',
     evidence: [`kubectl get ${argumentsOf(budget)}`, 'ALLOWED DISRUPTIONS'],
     because,
-    causes: because.length > 0 ? [] : [setting ?? blameCreation(world, budget)],
+    causes: because.length > 0 ? [] : [blameBudget(world, budget, limit)],
   };
 }
