@@ -58,14 +58,20 @@ export function* runTrial(
   const lines = plan.suspects.flatMap(({ input, undoes }) =>
     undoes?.every((change) => gone.includes(change)) ? [] : (input ?? []),
   );
-  const kept = lines.filter((line) => !omission.omitsLine(line));
+  const { deletion } = plan;
+  const isDeleted = deletion && read.sources.etcd.source?.has(deletion.key) === false;
+  // Once the subject is gone, a command that looks for it fails because of the cure.
+  const kept = lines.filter(
+    (line) => !omission.omitsLine(line) && !(isDeleted && line >= deletion.input),
+  );
   const isComparable =
     omission.isComplete && kept.every((line) => endsAsWell(record, session.record, line));
   const blamed = causesIn(answer).flatMap(({ input }) => input ?? []);
   const proposed = plan.suspects.flatMap(({ input = -1 }, at) =>
     blamed.includes(input) && !omitted.includes(at) ? at : [],
   );
-  return { omitted, outcome: isComparable ? outcomeOf(answer) : 'unclear', workedBefore, proposed };
+  const outcome = isDeleted ? 'works' : outcomeOf(answer);
+  return { omitted, outcome: isComparable ? outcome : 'unclear', workedBefore, proposed };
 }
 
 const isWorking = ({ outcome }: WhyAnswer): boolean =>

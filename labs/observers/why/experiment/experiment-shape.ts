@@ -36,6 +36,8 @@ export interface Plan {
   /** What has to work. It may be narrower than what was asked about, or its owner. */
   readonly subject: WhyQuery;
   readonly endUs: number;
+  /** Set if the reader has deleted the subject. The cure is then that its etcd key is gone. */
+  readonly deletion?: { readonly key: string; readonly input: number };
   /** Oldest first. Everything else refers to one by its index. */
   readonly suspects: readonly Suspect[];
   /** The suspects that the rules blame. */

@@ -6,14 +6,14 @@
  * Left out: a single failed request, which a replay could win by luck, and a mark in the history.
  */
 import type { Pod } from '../../../cluster/api/index.ts';
-import { keyOf, keyOfObject, sourceOf } from '../blame/objects.ts';
+import { blameDeletion, keyOf, keyOfObject, sourceOf } from '../blame/objects.ts';
 import { explain, isFailure } from '../index.ts';
 import { worldOf, type Run } from '../past/timeline.ts';
 import { currentNamespace } from '../rules/kubeconfigs.ts';
 import { inquire, type Inquiry } from '../subjects.ts';
 import type { WhyAnswer, WhyCause, WhyQuery } from '../why-shape.ts';
 import type { World } from '../world.ts';
-import type { Plan } from './experiment-shape.ts';
+import type { Plan, Suspect } from './experiment-shape.ts';
 import { listSuspects, type Inputs } from './suspects.ts';
 
 /** Besides those that the rules propose. A replay asks about the subject before each. */
@@ -48,11 +48,20 @@ export function planExperiment(lab: Run, answer: WhyAnswer, inputs: Inputs): Pla
     .map((place) => place.toLowerCase());
   const key = object && keyOfObject(object);
   const focus = { endUs, key, places: new Set(places), causes: causesIn(answer) };
-  const suspects = listSuspects(world, inputs, focus).filter(
-    ({ blamedAs }, at, all) => at >= all.length - SUSPECTS_MAX || blamedAs.length > 0,
-  );
+  const deletion = object?.metadata.deletionTimestamp
+    ? blameDeletion(world, key!)?.origin
+    : undefined;
+  // Nothing would be stuck without its deletion, but that's what the reader wants.
+  const isWanted = ({ blamedAs, changes }: Suspect): boolean =>
+    deletion !== undefined && changes.includes(deletion.number) && blamedAs.length === 0;
+  const suspects = listSuspects(world, inputs, focus)
+    .filter((suspect) => !isWanted(suspect))
+    .filter(({ blamedAs }, at, all) => at >= all.length - SUSPECTS_MAX || blamedAs.length > 0);
   const proposed = suspects.flatMap(({ blamedAs }, at) => (blamedAs.length > 0 ? at : []));
-  return suspects.length > 0 ? { answer, subject, endUs, suspects, proposed } : undefined;
+  if (suspects.length === 0) return undefined;
+  const plan = { answer, subject, endUs, suspects, proposed };
+  const { input } = deletion ?? {};
+  return input === undefined ? plan : { ...plan, deletion: { key: key!, input } };
 }
 
 /** What has to work in a replay. It must be a state, and have the same name in every run. */

@@ -7,7 +7,7 @@ import type { World } from '../world.ts';
 import { askAgain } from './overdue.ts';
 import { whyNoController } from './controllers.ts';
 import { whyPodFails } from './pods.ts';
-import { whyApisUnavailable } from './webhooks.ts';
+import { whyDiscoveryFails } from './webhooks.ts';
 
 const OBJECTS_EXAMINED_MAX = 3;
 const BUILT_IN = /kubernetes\.io\/|^(foregroundDeletion|orphan)$/;
@@ -49,7 +49,7 @@ export function whyNamespaceStays(world: World, namespace: KubeObject): Finding 
       .map((pod) => (pod.metadata.deletionTimestamp ? whyPodFails(world, pod) : undefined)),
     ...contents.filter(({ kind }) => kind !== 'Pod').map((object) => whyHeld(world, object)),
   ]);
-  const apis = whyApisUnavailable(world);
+  const apis = whyDiscoveryFails(world);
   const discovery = {
     text: 'The namespace controller must check every API for objects, and one doesn’t answer.',
     because: apis,

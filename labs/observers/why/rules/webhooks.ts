@@ -9,7 +9,7 @@ import {
   keyOf,
   templateOf,
 } from '../blame/objects.ts';
-import { latestOf, quote, type Finding } from '../finding.ts';
+import { latestOf, present, quote, type Cause, type Finding } from '../finding.ts';
 import { capitalize } from '../statement.ts';
 import type { World } from '../world.ts';
 import { blameTime } from './certificates.ts';
@@ -124,13 +124,30 @@ function whyBackendFails(
   };
 }
 
+function listUnavailable(world: World): string[] {
+  const views = world.state.apiServers?.flatMap(({ apiServices = [] }) => apiServices) ?? [];
+  return [...new Set(views.filter(({ state }) => state === 'unavailable').map(({ name }) => name))];
+}
+
+/** For a client that lists every API. A broken backend did it no harm until it was registered. */
+export function whyDiscoveryFails(world: World): Finding[] {
+  return listUnavailable(world).flatMap((name) => {
+    const apiService = world.object(keyOf('APIService', undefined, name));
+    const creation = apiService && blameCreation(world, apiService);
+    const isOlder = (cause: Cause | undefined): boolean =>
+      (cause?.origin?.number ?? Infinity) < (creation?.origin?.number ?? 0);
+    const reblame = (finding: Finding): Finding => ({
+      ...finding,
+      because: present(finding.because ?? []).map(reblame),
+      causes: finding.causes?.map((cause) => (isOlder(cause) ? creation : cause)),
+    });
+    return whyApisUnavailable(world, name).map(reblame);
+  });
+}
+
 /** @param only The name of the one APIService that matters. */
 export function whyApisUnavailable(world: World, only?: string): Finding[] {
-  const views = world.state.apiServers?.flatMap(({ apiServices = [] }) => apiServices) ?? [];
-  const names = new Set(
-    views.filter(({ state }) => state === 'unavailable').map(({ name }) => name),
-  );
-  return [...names]
+  return listUnavailable(world)
     .filter((name) => name === (only ?? name))
     .map((name) => {
       const apiService = world.object<ApiService>(keyOf('APIService', undefined, name));
