@@ -26,8 +26,8 @@ import {
   STOPS,
   type Explanation,
 } from './refusing-pods.ts';
-import { whyFrozen } from './service-rules.ts';
-import { whyMisdirected, whyServiceFails } from './services.ts';
+import { whyFrozen, whyNoLocalPod } from './service-rules.ts';
+import { podsBehind, whyMisdirected, whyServiceFails } from './services.ts';
 
 interface Sending {
   readonly world: World;
@@ -115,7 +115,15 @@ function describeRefusal(refusal: Refusal): string {
 function whyNoEndpoint(sending: Sending, { host }: FailureOf<'no-endpoint'>): Finding {
   const { request, service, world } = sending;
   const { endpoints, name, port } = request.service!;
-  const fault = service && whyServiceFails(world, service, world.host(host), port);
+  const node = world.host(host)!;
+  const fault = service && whyServiceFails(world, service, node, port);
+  const isExternal = service && endpoints !== 'none' && request.address !== service.spec.clusterIP;
+  const policy =
+    isExternal && !fault
+      ? whyNoLocalPod(world, service, podsBehind(world, service), node)
+      : undefined;
+  // The Service's own finding would only repeat this one.
+  const faults = fault?.because?.length ? fault.because : [fault ?? policy];
   return {
     text:
       endpoints === 'none'
@@ -123,8 +131,7 @@ function whyNoEndpoint(sending: Sending, { host }: FailureOf<'no-endpoint'>): Fi
         : `The rules on ${host} had no local endpoint for the Service ${name}, so they dropped the request.`,
     place: `${host}/kube-proxy`,
     topic: 'services',
-    // The Service's own finding would only repeat this one.
-    because: service ? (fault?.because?.length ? fault.because : [fault]) : whyStillRouted(sending),
+    because: service ? faults : whyStillRouted(sending),
     otherwise: `Read \`kubectl describe service ${name}\`.`,
   };
 }

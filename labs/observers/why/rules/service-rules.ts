@@ -106,22 +106,20 @@ export function whyNodesMissOut(
   pods: readonly Pod[],
   hosts: readonly ObservedHost[],
 ): Finding[] {
-  const isLocal =
-    service.spec.externalTrafficPolicy === 'Local' && service.spec.type !== 'ClusterIP';
-  const empty = isLocal
-    ? hosts.filter(
-        ({ name, role }) => role === 'worker' && !pods.some(({ spec }) => spec.nodeName === name),
-      )
-    : [];
-  return empty.map((host) => whyNoLocalPod(world, service, pods, host));
+  // A control plane node normally runs no app, which matters only once a request is sent there.
+  const workers = hosts.filter(({ role }) => role === 'worker');
+  return workers.flatMap((host) => whyNoLocalPod(world, service, pods, host) ?? []);
 }
 
-function whyNoLocalPod(
+export function whyNoLocalPod(
   world: World,
   service: Service,
   pods: readonly Pod[],
   host: ObservedHost,
-): Finding {
+): Finding | undefined {
+  const { externalTrafficPolicy, type } = service.spec;
+  if (externalTrafficPolicy !== 'Local' || type === 'ClusterIP') return undefined;
+  if (pods.some(({ spec }) => spec.nodeName === host.name)) return undefined;
   const source = pods[0] && sourceOf(world, pods[0]);
   const [node, template] = [findNode(world, host.name), source && templateOf(source)];
   const isLeftOut =
