@@ -15,6 +15,8 @@ import { findWait } from './repairs.ts';
 
 const PKI = '/etc/kubernetes/pki';
 const ADMIN_CONF = '/etc/kubernetes/admin.conf';
+const SELF_RENEWED =
+  '`kubeadm certs renew` doesn’t renew it, because a running kubelet normally does that itself.';
 const SERVING: Partial<Record<string, readonly string[]>> = {
   'kube-apiserver': ['', '-etcd-client', '-kubelet-client'].map(
     (use) => `${PKI}/apiserver${use}.crt`,
@@ -63,7 +65,7 @@ export function whyExpired(
     return {
       ...aboutHost(host.name, (hosts) => `The certificate in \`${path}\` on ${hosts} has expired.`),
       effect: 'every new connection that needs it fails',
-      remarks: [others],
+      remarks: [name === 'kubelet' ? SELF_RENEWED : others],
       place: name === 'kubectl' ? host.name : `${host.name}/${name}`,
       topic: 'certificates',
       evidence:

@@ -6,7 +6,7 @@ import { KUBELET_CONF } from '../../../topology/empty-host.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { blameField, keyOf } from '../blame/objects.ts';
 import { formatTime, present, type Finding } from '../finding.ts';
-import { aboutHost, formatStatement, type Statement } from '../statement.ts';
+import { aboutHost, formatSentence, formatStatement, type Statement } from '../statement.ts';
 import type { World } from '../world.ts';
 import { isOverdue, lastProgressUs, stuck } from './overdue.ts';
 import { awaiting } from './recovery.ts';
@@ -71,8 +71,7 @@ export function whyKubeletSilent(world: World, host: ObservedHost, localPort?: n
 /** Whether every branch leads to this fault, or to one of those behind it. */
 function followsFrom(finding: Finding, fault: Finding): boolean {
   const isPartOf = (link: Finding): boolean =>
-    formatStatement(link) === formatStatement(finding) ||
-    present(link.because ?? []).some(isPartOf);
+    formatSentence(link) === formatSentence(finding) || present(link.because ?? []).some(isPartOf);
   const because = present(finding.because ?? []);
   return (
     isPartOf(fault) || (because.length > 0 && because.every((next) => followsFrom(next, fault)))
