@@ -5,7 +5,7 @@ import type { KubeletView } from '../../../cluster/kubelet/index.ts';
 import type { World } from '../world.ts';
 import { describeFileChange, listFileChanges, listStanding, type FileCause } from './files.ts';
 
-function parsePod(text = ''): Pod | undefined {
+export function parsePod(text = ''): Pod | undefined {
   const document = parseOneYaml(text);
   if (typeof document === 'string' || !document.value) return undefined;
   const pod = decodeObject(document.value, podKind) as Pod | string;

@@ -14,6 +14,7 @@ import {
 } from '../blame/configuration.ts';
 import { describeFileChange, diffLines, listFileChanges } from '../blame/files.ts';
 import { attemptTimeOf } from '../blame/load-times.ts';
+import { parsePod } from '../blame/manifests.ts';
 import { causeOf, latestOf, present, quote, type Cause, type Finding } from '../finding.ts';
 import { FATAL, findFatal, readComponentLog, staticPodNameOf, type LoggedLine } from '../logs.ts';
 import type { Statement } from '../statement.ts';
@@ -253,8 +254,24 @@ function describeCrash(host: ObservedHost, name: ComponentName, crash: Crash): F
   if (unstarted) return { ...say('can’t be started'), detail: quote(unstarted) };
   const startup = isStarting ? 'unfinished' : 'restarting';
   if (isStarved) return { ...say(STARTUPS[startup]), startup };
-  if (fatal) return { ...say('exits when it starts'), detail: quote(fatal.text) };
-  return say('isn’t running');
+  if (!fatal) return say('isn’t running');
+  const remarks = [describeUnmounted(host, name, fatal.text)];
+  return { ...say('exits when it starts'), detail: quote(fatal.text), remarks };
+}
+
+/** For a static pod that can't open a file, although the host has it. */
+function describeUnmounted(
+  { machine: { files, systemd }, name: host }: ObservedHost,
+  name: ComponentName,
+  error: string,
+): string | undefined {
+  const path = /(?:open|stat) (\/\S+): no such file/.exec(error)?.[1];
+  if (!path || !files.isFile(path) || systemd.find(`${name}.service`)) return undefined;
+  const isMounted = parsePod(files.read(manifestPath(name)))
+    ?.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts)
+    .some(({ mountPath }) => `${path}/`.startsWith(mountPath.replace(/\/?$/, '/')));
+  if (isMounted !== false) return undefined;
+  return `\`${path}\` exists on ${host}, but the manifest doesn’t mount it into the container.`;
 }
 
 /** The kubelet's reason, if a static pod's container was never created or started, and when. */
