@@ -40,7 +40,9 @@ export function summarize(
   // An effect of all the causes is the closer to what was asked about.
   const effect = findSharedEffect(allKeys) ?? findSharedEffect(keys);
   if (!effect) return `${reason}.${others}`;
-  const whole = `${formatClause({ ...effect, detail: undefined })}${joint} ${lowerFirst(reason)}`;
+  // One “because” is enough for a sentence.
+  const lead = { ...effect, detail: undefined, reason: key.detail ? undefined : effect.reason };
+  const whole = `${formatClause(lead)}${joint} ${lowerFirst(reason)}`;
   const saysEnough = keys.every((at) => hasMechanism(at) || findings[at]!.effect);
   const needsEffect = key.refersBack || (!saysEnough && whole.length <= SUMMARY_MAX_CHARS);
   return `${needsEffect ? whole : reason}.${others}`;

@@ -17,6 +17,7 @@ import { causeOf, formatList, present, quote, type Cause, type Finding } from '.
 import type { World } from '../world.ts';
 import { askAgain } from './overdue.ts';
 import { whyMissing } from './containers.ts';
+import { isHeldByOldPod, whyDeadlocked } from './deadlocks.ts';
 import { findLeader, whyNoLeader } from './leases.ts';
 import { findNode, whyCordoned, whyNodeNotReady, whyUnderPressure } from './nodes.ts';
 import { whyOtherSchedulerIdle } from './other-schedulers.ts';
@@ -79,9 +80,8 @@ export function whyUnscheduled(world: World, pod: Pod): Finding {
   const limit = describeSelection(world, pod);
   return {
     text:
-      unfit.length > 0
-        ? `${name} is Pending, because the scheduler finds no node that fits.`
-        : `${name} is Pending until its volumes are ready.`,
+      unfit.length > 0 ? `${name} is Pending.` : `${name} is Pending until its volumes are ready.`,
+    reason: unfit.length > 0 ? 'the scheduler finds no node that fits' : undefined,
     remarks: unfit.length > 0 ? [limit] : [],
     topic: 'placement',
     evidence:
@@ -115,10 +115,17 @@ function whyNoNodeFits(
   const short = selected.filter(({ metadata }) =>
     /Insufficient|Too many/.test(rejections[metadata.name!]!),
   );
+  const held = selected.filter(
+    (node) =>
+      rejections[node.metadata.name!]!.includes('anti-affinity') &&
+      isHeldByOldPod(world, pod, node),
+  );
+  const deadlock = whyDeadlocked(world, pod, held);
   const others = selected
-    .filter((node) => !short.includes(node))
+    .filter((node) => !short.includes(node) && !(deadlock && held.includes(node)))
     .flatMap((node) => whyRejects(world, pod, node, rejections[node.metadata.name!]!));
-  return short.length > 0 ? [...others, whyNoRoom(world, pod, short, rejections)] : others;
+  const noRoom = short.length > 0 ? whyNoRoom(world, pod, short, rejections) : undefined;
+  return present([deadlock, ...others, noRoom]);
 }
 
 export const matchesSelection = (
