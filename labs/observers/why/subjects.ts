@@ -21,7 +21,7 @@ import { whyNotSetUp } from './rules/joins.ts';
 import { whyDrainBlocked } from './rules/refusals.ts';
 import { currentNamespace } from './rules/kubeconfigs.ts';
 import { whyRequestsHang } from './rules/kubectl.ts';
-import { whyCannotLead, whyNoLeader } from './rules/leases.ts';
+import { whyCannotLead, whyNoLeader, whyNoLongerLeads } from './rules/leases.ts';
 import { whyBackendsDown, whyBalancerFails, whySplitBrain } from './rules/load-balancers.ts';
 import {
   findNode,
@@ -298,7 +298,7 @@ function whyComponentFails(world: World, host: ObservedHost, name: ComponentName
     case 'kube-scheduler':
     case 'kube-controller-manager':
       return [
-        whyCannotLead(world, host, name) ??
+        whyNoLongerLeads(world, host, name) ??
           whyNoLeader(world, name)[0] ??
           whyRivalLeaders(world, name) ??
           whyDenied(world, name, name),

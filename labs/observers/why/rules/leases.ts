@@ -4,6 +4,8 @@ import { SECOND } from '../../../cluster/kernel/index.ts';
 import type { ObservedHost } from '../../state/hosts.ts';
 import { argumentsOf, blameField, keyOf } from '../blame/objects.ts';
 import { formatTime, present, type Finding } from '../finding.ts';
+import { readComponentLog } from '../logs.ts';
+import { withRemark } from '../statement.ts';
 import type { World } from '../world.ts';
 import { whyNoApi } from './api-clients.ts';
 import { whyLeaseNotTaken } from './edited-control-plane.ts';
@@ -30,6 +32,25 @@ export function whyCannotLead(
     topic: 'leases',
     because,
   });
+}
+
+/** Like `whyCannotLead`, and says so if the running process replaced one that lost the Lease. */
+export function whyNoLongerLeads(
+  world: World,
+  host: ObservedHost,
+  name: Elected,
+): Finding | undefined {
+  const finding = whyCannotLead(world, host, name);
+  if (!finding || whyNotRunning(world, host, name)) return finding;
+  const previous = host.containers(name).find(({ state }) => state === 'exited');
+  const loss = readComponentLog(world, host, name).findLast(({ text }) =>
+    /leaderelection lost/i.test(text),
+  );
+  if (!loss || !previous || loss.atUs < previous.startedAtUs) return finding;
+  return withRemark(
+    finding,
+    `At ${formatTime(loss.atUs)}, it exited because it couldn’t renew its Lease, and it has been restarted since.`,
+  );
 }
 
 export const findLeader = (world: World, name: Elected): ObservedHost | undefined =>

@@ -232,7 +232,14 @@ function whyTerminating(world: World, pod: Pod): Finding {
     const text =
       `${name} ${was}, and stays until the kubelet on ${host!.name} confirms that ` +
       'it has stopped.';
-    return { text, topic: 'power', evidence, because: [...because, whyHeld(world, pod)] };
+    const isStateful = world.podState(pod).owner?.kind === 'StatefulSet';
+    return {
+      text,
+      ...(isStateful && describeNoReplacement(world, pod)),
+      topic: 'power',
+      evidence,
+      because: [...because, whyHeld(world, pod)],
+    };
   }
   return (
     whyHeld(world, pod) ?? {
@@ -244,6 +251,21 @@ function whyTerminating(world: World, pod: Pod): Finding {
         `${pod.metadata.deletionGracePeriodSeconds} seconds.`,
     }
   );
+}
+
+function describeNoReplacement(world: World, { metadata, spec }: Pod): Partial<Finding> {
+  const { nodeName } = spec;
+  const node = findNode(world, nodeName);
+  const taint = `kubectl taint node ${nodeName} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
+  // The taint is unsafe for a host that may still run the pod, and frees no pod of a Ready node.
+  const isDead = node && whyNodeNotReady(world, node) && !world.host(nodeName)!.machine.isOn;
+  const wait = `${metadata.name} is replaced once the kubelet on ${nodeName} can confirm that it has stopped.`;
+  return {
+    remarks: ['A StatefulSet creates no replacement while the old pod exists.'],
+    next: isDead
+      ? `${wait} If you’re sure that the host is off, \`${taint}\` ends the wait.`
+      : wait,
+  };
 }
 
 function whyPreempted(pod: Pod): Finding {

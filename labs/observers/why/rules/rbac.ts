@@ -74,10 +74,15 @@ export function whyForbidden(world: World, message: string): Finding | undefined
     loss &&
     causeOf(loss, `${loss.what.after ? 'edited' : 'deleted'} ${describeObject(loss.what.before!)}`);
   const wiped = revoked ? [] : whyAllEmpty(world);
+  const removed = loss && !loss.what.after ? keyOfObject(loss.what.before!) : undefined;
+  const dangling = bindings.find((one) => roleKeyOf(one) === removed && !world.has(removed));
   return {
     text:
       `No RBAC binding allows ${user} to ${verb} ` +
       `${resource}${namespace ? ` in ${namespace}` : ''}.`,
+    detail:
+      dangling &&
+      `${describeObject(dangling)} refers to the ${dangling.roleRef.kind} ${dangling.roleRef.name}, which no longer exists`,
     topic: 'rbac',
     because: wiped,
     causes: revoked ? [revoked] : [],
