@@ -17,6 +17,7 @@ const stories = [
   'reports.txt',
   'requests.txt',
   'rules.txt',
+  'blockers.txt',
 ]
   .flatMap((file) =>
     readFileSync(new URL(file, import.meta.url), 'utf8')
