@@ -21,8 +21,13 @@ interface Props extends Runner {
 export default function Chain({ answer, children, onRun, rewindOf }: Props) {
   const { links } = answer;
   const causes = listCauses(links);
+  const separate = listCauses(links.filter(({ isSeparate }) => isSeparate));
+  const labelOf = (cause: WhyCause): string | undefined => {
+    if (cause.standing) return STANDINGS[cause.standing];
+    return separate.includes(cause) ? 'Separate problem: ' : undefined;
+  };
   const showCause = (cause: WhyCause) => (
-    <Cause key={cause.text} cause={cause} onRewind={rewindOf?.(cause)} />
+    <Cause key={cause.text} cause={cause} label={labelOf(cause)} onRewind={rewindOf?.(cause)} />
   );
   return (
     <div class="q-why-details">
@@ -71,12 +76,17 @@ function Links({ answer: { links, outcome } }: Pick<Props, 'answer'>) {
   );
 }
 
-function Cause({ cause, onRewind }: { cause: WhyCause; onRewind: (() => void) | undefined }) {
-  const { standing, text } = cause;
+interface CauseProps {
+  cause: WhyCause;
+  label: string | undefined;
+  onRewind: (() => void) | undefined;
+}
+
+function Cause({ cause: { text }, label, onRewind }: CauseProps) {
   const name = `Rewind to just before this: ${splitCodeSpans(text).join('')}`;
   return (
     <p class="q-why-cause">
-      {standing && <strong key={standing}>{STANDINGS[standing]}</strong>}
+      {label && <strong key={label}>{label}</strong>}
       <PathText text={text} />{' '}
       {onRewind && (
         <button type="button" class="q-why-link" title={name} aria-label={name} onClick={onRewind}>

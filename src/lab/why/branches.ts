@@ -5,8 +5,10 @@ type Lesson = NonNullable<WhyLink['lesson']>;
 const LESSONS_MAX = 2;
 
 /** Links come depth first. This introduces one that doesn't explain the link before it. */
-export function describeFork({ parent }: WhyLink, at: number): string | undefined {
+export function describeFork({ isSeparate, parent }: WhyLink, at: number): string | undefined {
   if ((parent ?? -1) === at - 1) return undefined;
+  // Its own text says that it's a separate problem.
+  if (isSeparate && parent === undefined) return undefined;
   return parent === undefined ? 'Another problem' : `Another reason for step ${parent + 1}`;
 }
 

@@ -85,6 +85,10 @@ test('an older, separate problem is listed last, and can be rewound to as well',
   const answer = { outcome: 'explained', links: both } as unknown as WhyAnswer;
   const html = render(h(Chain, { answer, rewindOf: () => () => undefined }));
   expect(html.match(/>Rewind</g)).toHaveLength(2);
+  expect(html.match(/Separate problem: .*?At \d+:\d+/g)).toEqual([
+    expect.stringContaining('00:10'),
+  ]);
+  expect(html).not.toContain('Another problem');
 });
 
 test('a debrief doesn’t outline the controllers when its chain ends at a Secret', () => {
