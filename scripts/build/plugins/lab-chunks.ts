@@ -86,6 +86,11 @@ function assignChunks(modules: readonly Rolldown.ModuleInfo[]): Map<string, stri
         chunks.set(id, 'lab-core');
     }
   }
+  // A figure loads the diagram's whole chunk, and `lab-shared` would bring the lab's loader along.
+  const inDiagram = [...chunks.keys()].filter((id) => chunks.get(id) === 'diagram');
+  for (const id of reach(inDiagram, staticImports)) {
+    if (chunks.get(id) === 'lab-shared') chunks.delete(id);
+  }
   for (const id of importedBy(LOADER)) if (!withoutLoader.has(id)) chunks.set(id, 'loader');
   for (const id of importedBy(PREACT)) chunks.set(id, 'preact');
   for (const id of importedBy(PROGRESS)) chunks.set(id, 'progress');
