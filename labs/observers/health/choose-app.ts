@@ -73,10 +73,21 @@ export function listApps(stored: StoredObjects, kernel: Kernel): App[] {
       ({ object, service }) => service ?? (object as Partial<Deployment>).spec?.replicas !== 0,
     )
     .filter(hasStarted);
-  const counts = new Map<string, number>();
-  for (const { name } of apps.values()) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return rankApps(started, kernel).map((app) =>
-    counts.get(app.name)! > 1 ? { ...app, namespace: app.object.metadata.namespace! } : app,
+  return withNamespaces(rankApps(started, kernel), [...apps.values()]);
+}
+
+function withNamespaces(chosen: readonly App[], all: readonly App[]): App[] {
+  const namespaces = new Map<string, Set<string>>();
+  for (const { name, object } of all) {
+    namespaces.set(
+      name,
+      (namespaces.get(name) ?? new Set<string>()).add(object.metadata.namespace!),
+    );
+  }
+  return chosen.map((app) =>
+    namespaces.get(app.name)!.size > 1
+      ? { ...app, namespace: app.object.metadata.namespace! }
+      : app,
   );
 }
 
