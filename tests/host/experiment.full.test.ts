@@ -57,6 +57,19 @@ sampled(test)('a change whose undo then has nothing to undo', () => {
   ]);
 });
 
+sampled(test)('a manifest’s edit, which only restarts a pod that has lost a file', () => {
+  const lab = play(
+    '! open playground/stacked-1-2',
+    '$ ssh cp-1 mv /etc/kubernetes/pki/apiserver.crt /root; sleep 10',
+    `$ ssh cp-1 "sed -i 's|    - kube-apiserver|&\\n    - --profiling=false|' /etc/kubernetes/manifests/kube-apiserver.yaml"; sleep 60`,
+  );
+  expect(check(lab, 'api')).toEqual([
+    expect.stringMatching(/^Cause: .* moved `\S+apiserver\.crt`/),
+    expect.stringMatching(/^Trigger: .*--profiling=false/),
+    expect.stringMatching(/^Checked: /),
+  ]);
+});
+
 test('an editor, with the keys that were typed into it', () => {
   const lab = play('! open playground/etcd-3', '$ ssh etcd-1');
   const keys = [

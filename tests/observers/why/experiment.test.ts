@@ -29,6 +29,7 @@ function conclude({ changes, faults, proposed = '', unclear }: Case) {
     cause: { text: name, atUs: input + 1, input },
     kind:
       (['edit', 'restart', 'rollout'] as const).find((kind) => name.startsWith(kind)) ?? 'other',
+    isManifest: name.includes('Manifest'),
     scopes: ['cp-1'],
     isRelated: true,
     isMinor: false,
@@ -96,6 +97,30 @@ test.each<[string, Case, string]>([
     'a setting that worked until a later edit',
     { changes: 'edit1 edit2 restart', proposed: 'edit1', faults: ['edit1 edit2 restart'] },
     'Cause: edit2, Trigger: restart, Checked',
+  ],
+  [
+    'a manifest that only loads an edit',
+    { changes: 'edit editManifest', proposed: 'edit', faults: ['edit editManifest'] },
+    'Cause: edit, Trigger: editManifest, Checked',
+  ],
+  [
+    'the same without a rule',
+    { changes: 'edit editManifest', faults: ['edit editManifest'] },
+    'Cause: edit, Trigger: editManifest, Checked',
+  ],
+  [
+    'a bad manifest',
+    { changes: 'edit editManifest', faults: ['editManifest'] },
+    'Cause: editManifest, Checked',
+  ],
+  [
+    'a manifest that worked until its next edit',
+    {
+      changes: 'editManifest1 editManifest2',
+      proposed: 'editManifest1',
+      faults: ['editManifest1 editManifest2'],
+    },
+    'Cause: editManifest2, Checked',
   ],
   [
     'a rollout that worked until a later edit',

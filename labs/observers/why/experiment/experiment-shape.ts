@@ -22,6 +22,8 @@ export interface Suspect {
    * it changes a pod template, and so replaces the pods.
    */
   readonly kind: 'edit' | 'restart' | 'rollout' | 'other';
+  /** Set if it changed a static pod's manifest, which also restarts that pod. */
+  readonly isManifest: boolean;
   /** The hosts that it changed, or `API_SCOPE`. */
   readonly scopes: readonly string[];
   /** Set if it changed a host or an object that the answer is about. */

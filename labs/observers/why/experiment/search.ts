@@ -147,22 +147,26 @@ export function mayBeTrigger({ proposed, suspects }: Plan, at: number): boolean 
   return kind === 'restart' || (kind === 'rollout' && !proposed.includes(at));
 }
 
-function isLoadedBy(plan: Plan, editAt: number, restartAt: number): boolean {
+export function isLoadedBy(plan: Plan, editAt: number, restartAt: number): boolean {
   const edit = plan.suspects[editAt]!;
+  const restart = plan.suspects[restartAt]!;
+  // An earlier edit of a manifest didn't wait for this one, and a rule knows a bad manifest.
+  const restartsPod = restart.isManifest && !edit.isManifest && !plan.proposed.includes(restartAt);
   return (
     editAt < restartAt &&
     edit.kind === 'edit' &&
-    mayBeTrigger(plan, restartAt) &&
-    edit.scopes.some((scope) => plan.suspects[restartAt]!.scopes.includes(scope))
+    (restartsPod || mayBeTrigger(plan, restartAt)) &&
+    edit.scopes.some((scope) => restart.scopes.includes(scope))
   );
 }
 
 /** Whether both are edits of one host's files. An API write may only have started a rollout. */
-export function buildsOn({ suspects }: Plan, laterAt: number, earlierAt: number): boolean {
-  const earlier = suspects[earlierAt]!;
-  const later = suspects[laterAt]!;
+export function buildsOn(plan: Plan, laterAt: number, earlierAt: number): boolean {
+  const earlier = plan.suspects[earlierAt]!;
+  const later = plan.suspects[laterAt]!;
   return (
     earlierAt < laterAt &&
+    !isLoadedBy(plan, earlierAt, laterAt) &&
     [earlier, later].every(({ isMinor, kind }) => kind === 'edit' && !isMinor) &&
     earlier.scopes.some((scope) => scope !== API_SCOPE && later.scopes.includes(scope))
   );

@@ -10,6 +10,7 @@ import type { Suspect } from './experiment-shape.ts';
 /** An API write is noted a little after etcd has stored it. */
 const LEAD_US = 100 * MILLISECOND;
 const CHANGES_NAMED_MAX = 3;
+const MANIFESTS = '/etc/kubernetes/manifests/';
 
 /** What only the host knows about how the lab got here. */
 export interface Inputs {
@@ -105,6 +106,7 @@ function toSuspect(
     ...(undoes.length === changes.length && { undoes }),
     cause: describeCause(world, { origin: named[0]!.origin, did: describeChanges(named) }),
     kind: (['other', 'rollout', 'edit'] as const).find((kind) => kinds.has(kind)) ?? 'restart',
+    isManifest: major.some(({ target = '' }) => pathOf(target).startsWith(MANIFESTS)),
     scopes,
     isRelated: [...scopes, ...targets].some((place) => places.has(place)),
     isMinor: major.length === 0,

@@ -2,7 +2,7 @@
 import type { WhyAnswer, WhyCause, WhyCheck, WhyLink } from '../why-shape.ts';
 import type { Plan, Trial } from './experiment-shape.ts';
 import { causesIn } from './plan.ts';
-import { buildsOn, findTrial, hasWorked, isCure, mayBeTrigger } from './search.ts';
+import { buildsOn, findTrial, hasWorked, isCure, isLoadedBy, mayBeTrigger } from './search.ts';
 
 type Standing = NonNullable<WhyCause['standing']>;
 
@@ -72,8 +72,9 @@ function judge(plan: Plan, trials: readonly Trial[]): Map<number, Standing> {
   }
 
   // A healthy component survives a restart, so only a rule can tell that one is all there is to it.
-  const hasEdit = [...standings.keys()].some((at) => suspects[at]!.kind === 'edit');
-  for (const at of [...standings.keys()].filter((other) => mayBeTrigger(plan, other))) {
+  const edits = [...standings.keys()].filter((at) => suspects[at]!.kind === 'edit');
+  for (const at of standings.keys()) {
+    const hasEdit = edits.some((edit) => mayBeTrigger(plan, at) || isLoadedBy(plan, edit, at));
     const isAlone = cures.some(({ omitted }) => omitted.length === 1 && omitted[0] === at);
     const isUnexplained = suspects[at]!.kind === 'restart' && !proposed.includes(at);
     if (isUnexplained || (hasEdit && isAlone)) standings.set(at, 'trigger');
