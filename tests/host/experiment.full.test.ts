@@ -70,6 +70,31 @@ sampled(test)('a manifest’s edit, which only restarts a pod that has lost a fi
   ]);
 });
 
+test('a file’s replacement, along with the removal that made room for it', () => {
+  const lab = play(
+    '! open playground/stacked-1-2',
+    '$ ssh cp-1 "mv /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /root"',
+    '$ ssh cp-1 kubeadm init phase certs apiserver; sleep 2',
+  );
+  expect(check(lab, 'kubectl')).toEqual([
+    expect.stringMatching(/^Cause: .* `kubeadm init phase certs apiserver` .*apiserver\.crt/),
+    expect.stringMatching(/^Checked: /),
+  ]);
+});
+
+sampled(test)('a removal, and not the replacement that repairs it', () => {
+  const lab = play(
+    '! open playground/stacked-1-2',
+    `$ ssh cp-1 "sed '1i# restored' /etc/kubernetes/manifests/etcd.yaml > etcd.yaml"`,
+    '$ ssh cp-1 rm /etc/kubernetes/manifests/etcd.yaml; sleep 40',
+    '$ ssh cp-1 cp etcd.yaml /etc/kubernetes/manifests',
+  );
+  expect(check(lab, 'api').slice(0, 2)).toEqual([
+    expect.stringMatching(/^Cause: .* deleted `.etc.kubernetes.manifests.etcd/),
+    expect.stringMatching(/^Checked: /),
+  ]);
+});
+
 test('an editor, with the keys that were typed into it', () => {
   const lab = play('! open playground/etcd-3', '$ ssh etcd-1');
   const keys = [

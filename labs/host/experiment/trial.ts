@@ -1,7 +1,7 @@
 /* Replays a lab without some of its changes, and asks about the subject on the way. */
 import { MILLISECOND, SECOND, type HostTask } from '../../cluster/kernel/index.ts';
 import { followCluster, type StateReader } from '../../observers/state/index.ts';
-import type { Trial } from '../../observers/why/experiment/experiment-shape.ts';
+import type { Plan, Suspect, Trial } from '../../observers/why/experiment/experiment-shape.ts';
 import { causesIn, isOnlyWaiting } from '../../observers/why/experiment/plan.ts';
 import { explain, isFailure } from '../../observers/why/index.ts';
 import type { Toolbox } from '../../shell/programs.ts';
@@ -40,7 +40,8 @@ export function* runTrial(
   omitted: readonly number[],
 ): HostTask<Trial> {
   const { plan, record } = experiment;
-  const replayed = yield* open(code, experiment, omitted);
+  const left = listLeftOut(plan, omitted);
+  const replayed = yield* open(code, experiment, left);
   const { omission, read, session } = replayed;
   const ask = (): WhyAnswer => explain(session.cluster, read, plan.subject);
   const workedBefore = yield* repeatInputs(replayed, experiment, () => isWorking(ask()));
@@ -53,7 +54,7 @@ export function* runTrial(
     answer = ask();
   }
 
-  const gone = omitted.flatMap((at) => plan.suspects[at]!.changes);
+  const gone = left.flatMap(({ changes }) => changes);
   // A repair may fail where there's nothing to repair.
   const lines = plan.suspects.flatMap(({ input, undoes }) =>
     undoes?.every((change) => gone.includes(change)) ? [] : (input ?? []),
@@ -74,6 +75,14 @@ export function* runTrial(
   return { omitted, outcome: isComparable ? outcome : 'unclear', workedBefore, proposed };
 }
 
+/** Without a file's replacement, the old file has to stay, or the replay would have neither. */
+function listLeftOut({ suspects }: Plan, omitted: readonly number[]): Suspect[] {
+  const removals = omitted.flatMap((at) => suspects[at]!.replaces ?? []);
+  return suspects.filter(
+    ({ changes }, at) => omitted.includes(at) || removals.some((one) => changes.includes(one)),
+  );
+}
+
 const isWorking = ({ outcome }: WhyAnswer): boolean =>
   outcome === 'healthy' || outcome === 'working';
 
@@ -85,9 +94,8 @@ function outcomeOf(answer: WhyAnswer): Trial['outcome'] {
 function* open(
   { lesson, pause, profile, toolbox }: LabCode,
   { plan: { suspects }, record, seed }: Experiment,
-  omitted: readonly number[],
+  left: readonly Suspect[],
 ): HostTask<Replayed> {
-  const left = omitted.map((at) => suspects[at]!);
   const isSpared = left.some(({ input }) => input === undefined);
   const session = new Session({ lesson: (isSpared && lesson.spare?.()) || lesson, profile, seed });
   const { cluster } = session;

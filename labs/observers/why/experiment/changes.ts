@@ -22,6 +22,10 @@ export interface NotedChange {
   readonly createdKey?: string;
   /** The number of the change before it, if it brought back exactly what that one replaced. */
   readonly undoes?: number | undefined;
+  /** Set if it deleted a file, or moved it away. */
+  readonly isRemoval?: boolean;
+  /** The number of the removal before it, if it put a different file in that place. */
+  readonly replaces?: number | undefined;
 }
 
 export const API_SCOPE = 'api';
@@ -97,6 +101,7 @@ function listFileEdits(world: World): NotedChange[] {
       const edit = edits.get(origin);
       const previous = edits.get(list[at - 1]!);
       const isUndo = edit && previous && edit.after === previous.before;
+      const isReplacement = edit && previous && previous.after === undefined && !isUndo;
       const isRewritten = edit?.before !== undefined && edit.after !== undefined;
       const isComment = isRewritten && diffLines(edit).flat().length === 0;
       return {
@@ -106,6 +111,8 @@ function listFileEdits(world: World): NotedChange[] {
         scopes: [host],
         target,
         undoes: isUndo ? previous.change.number : undefined,
+        isRemoval: edit !== undefined && edit.after === undefined,
+        replaces: isReplacement ? previous.change.number : undefined,
         isMinor: !edit || isComment || SCRATCH.test(pathOf(target)),
       };
     }),

@@ -13,6 +13,8 @@ export interface Suspect {
   readonly changes: readonly number[];
   /** Set if all that it did was to take these changes back. */
   readonly undoes?: readonly number[];
+  /** The removals of files that only made room for its own. A replay leaves them out with it. */
+  readonly replaces?: readonly number[];
   /** The text of each of the rules' causes that names it. */
   readonly blamedAs: readonly string[];
   /** What to say if no rule describes it. */

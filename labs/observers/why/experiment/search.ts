@@ -167,6 +167,8 @@ export function buildsOn(plan: Plan, laterAt: number, earlierAt: number): boolea
   return (
     earlierAt < laterAt &&
     !isLoadedBy(plan, earlierAt, laterAt) &&
+    // A replay without a replacement lacks the removal too, so it can't tell them apart.
+    !later.replaces?.some((removal) => earlier.changes.includes(removal)) &&
     [earlier, later].every(({ isMinor, kind }) => kind === 'edit' && !isMinor) &&
     earlier.scopes.some((scope) => scope !== API_SCOPE && later.scopes.includes(scope))
   );

@@ -55,8 +55,18 @@ export function listSuspects(world: World, inputs: Inputs, focus: Focus): Suspec
     .filter((part) => !createsSubject(part))
     .map((part) => ({
       ...toSuspect(world, part, inputs, focus),
+      replaces: listReplaced(parts, part),
       blamedAs: (blamed.get(part) ?? []).map(({ text }) => text),
     }));
+}
+
+/** A part that also removed other files may be at fault itself, so it doesn't count. */
+function listReplaced(parts: readonly Part[], part: Part): number[] {
+  const replaced = new Set(part.changes.map(({ replaces }) => replaces));
+  return parts.flatMap(({ changes }) => {
+    const removals = changes.flatMap(({ isRemoval, origin }) => (isRemoval ? origin.number : []));
+    return removals.every((removal) => replaced.has(removal)) ? removals : [];
+  });
 }
 
 /** A rule may name a note that isn't listed, such as the file that a fault moved. */
