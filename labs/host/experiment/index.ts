@@ -1,7 +1,7 @@
 /*
  * Checks the cause in an answer to *Why?*, by replaying the lab without it.
  *
- * The live lab only prepares the experiment (`prepare.ts`). Whoever asked runs it: a page in a
+ * The live lab only prepares the experiment (`prepare.ts`). The caller runs it: a page in a
  * worker of its own, and a terminal in slices. labs/observers/why/experiment/ has the reasoning.
  */
 import { loadedModules, type HostTask } from '../../cluster/kernel/index.ts';

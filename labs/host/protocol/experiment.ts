@@ -4,7 +4,7 @@ import type { WhyAnswer } from '../../observers/why/why-shape.ts';
 import type { MarkdownLab } from './lab-file.ts';
 import type { RecordedInput } from './protocol.ts';
 
-/** A lab sends this with its answer, and whoever asked has it run somewhere else. */
+/** A lab sends this with its answer, and the caller runs it somewhere else. */
 export interface Experiment {
   readonly lesson: string;
   readonly seed: string;
