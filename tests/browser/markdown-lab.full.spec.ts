@@ -174,18 +174,23 @@ test('an incident hides its status and debrief until it’s fixed, and reports p
   await expect(picture.getByRole('img', { name: /cp-1/ })).toBeVisible();
 });
 
-test('explains a damaged link, a mistake, a newer link and a failed setup', async ({ page }) => {
-  const alert = page.getByRole('alert').filter({ visible: true });
-  await page.goto((await linkOf(runbook)).slice(0, -40));
-  await expect(alert).toContainText('This link is damaged');
-  await page.goto(await linkOf(frontmatter('setpu: []')));
-  await expect(alert).toContainText(/^Line 2 .*Did you mean setup/);
-  const newer = await encodeLabFile({ name: 'keys', text: runbook, generation: 999 });
-  await page.goto(`/lab/#md=${newer}`);
-  await expect(alert).toHaveText(/^This lab needs a cluster from a newer release.* upgrade it\.$/);
-  await page.goto(await linkOf(frontmatter('cluster: etcd-2', 'setup:', '  - ls missing')));
-  await expect(alert).toContainText(/^Line 4 .*Setup failed.*cannot access/s);
-});
+sampled(test)(
+  'explains a damaged link, a mistake, a newer link and a failed setup',
+  async ({ page }) => {
+    const alert = page.getByRole('alert').filter({ visible: true });
+    await page.goto((await linkOf(runbook)).slice(0, -40));
+    await expect(alert).toContainText('This link is damaged');
+    await page.goto(await linkOf(frontmatter('setpu: []')));
+    await expect(alert).toContainText(/^Line 2 .*Did you mean setup/);
+    const newer = await encodeLabFile({ name: 'keys', text: runbook, generation: 999 });
+    await page.goto(`/lab/#md=${newer}`);
+    await expect(alert).toHaveText(
+      /^This lab needs a cluster from a newer release.* upgrade it\.$/,
+    );
+    await page.goto(await linkOf(frontmatter('cluster: etcd-2', 'setup:', '  - ls missing')));
+    await expect(alert).toContainText(/^Line 4 .*Setup failed.*cannot access/s);
+  },
+);
 
 test('a lab that was saved in lab-file format 1 reopens', async ({ page }) => {
   const stored = readFileSync('tests/host/stored/lab-file-1.json', 'utf8');
@@ -211,33 +216,34 @@ test('a lab that was saved in lab-file format 1 reopens', async ({ page }) => {
   await expect(lab.lab).toContainText('isn’t part of the course');
 });
 
-test('a reload keeps the step when Next has stopped in the previous one’s text', async ({
-  page,
-}) => {
-  const text = [
-    frontmatter('cluster: etcd-1'),
-    '## Prepare',
-    fence('sh', 'true'),
-    '## Write',
-    fence('sh', 'touch a'),
-    fence('sh check', 'ls a'),
-    ...Array.from({ length: 40 }, () => 'This explains the result.'),
-    '## Read',
-    fence('sh check', 'ls b'),
-  ].join('\n\n');
-  const lab = new ContainerPage(page);
-  await lab.open(await linkOf(text));
-  await (await lab.openStepMenu()).nth(1).click();
-  await lab.runHere('touch a');
-  await expect(stepMarks(page)).toHaveCount(1);
-  await lab.foot.getByRole('button', { name: 'Next' }).click();
-  await expect(lab.foot).toContainText('3 of 3');
-  await page.waitForFunction(() => history.state?.readingY === scrollY && scrollY > 300);
-  await expect(page.getByRole('heading', { name: 'Read', level: 2 })).not.toBeInViewport();
-  await page.reload();
-  await expect(lab.screen).toContainText('touch a');
-  await expect(lab.foot).toContainText('3 of 3');
-});
+sampled(test)(
+  'a reload keeps the step when Next has stopped in the previous one’s text',
+  async ({ page }) => {
+    const text = [
+      frontmatter('cluster: etcd-1'),
+      '## Prepare',
+      fence('sh', 'true'),
+      '## Write',
+      fence('sh', 'touch a'),
+      fence('sh check', 'ls a'),
+      ...Array.from({ length: 40 }, () => 'This explains the result.'),
+      '## Read',
+      fence('sh check', 'ls b'),
+    ].join('\n\n');
+    const lab = new ContainerPage(page);
+    await lab.open(await linkOf(text));
+    await (await lab.openStepMenu()).nth(1).click();
+    await lab.runHere('touch a');
+    await expect(stepMarks(page)).toHaveCount(1);
+    await lab.foot.getByRole('button', { name: 'Next' }).click();
+    await expect(lab.foot).toContainText('3 of 3');
+    await page.waitForFunction(() => history.state?.readingY === scrollY && scrollY > 300);
+    await expect(page.getByRole('heading', { name: 'Read', level: 2 })).not.toBeInViewport();
+    await page.reload();
+    await expect(lab.screen).toContainText('touch a');
+    await expect(lab.foot).toContainText('3 of 3');
+  },
+);
 
 test('a rehearsal’s sections without a check are steps too', async ({ page }) => {
   // At this width no lab boots until it's opened.

@@ -12,7 +12,7 @@ test.use({
   ],
 });
 
-test(
+sampled(test)(
   'makes no third-party requests and logs no errors while it animates',
   { tag: sampled(['@firefox']) },
   async ({ page, baseURL }) => {
@@ -61,7 +61,7 @@ test('a command travels to where it fails, and stops for a look back', async ({ 
   await expect(lab.stage.locator('.q-dots')).toHaveCount(0);
 });
 
-test('on a phone, a command travels when the diagram is opened', async ({ page }) => {
+sampled(test)('on a phone, a command travels when the diagram is opened', async ({ page }) => {
   const lab = new LabPage(page);
   const dots = lab.stage.locator(DOT);
   await page.setViewportSize({ width: 390, height: 844 });

@@ -65,14 +65,14 @@ for (const address of sampled(textPages, { ci: Object.keys(BOXES_MAX).slice(1), 
   });
 }
 
-for (const address of ['/start/', ARTICLE]) {
+for (const address of sampled(['/start/', ARTICLE], { ci: 1 })) {
   test(`nothing shifts while a reader scrolls down ${address}`, async ({ page }) => {
     await page.goto(address, { waitUntil: 'networkidle' });
     expect(await page.evaluate(scrollToEnd)).toBeLessThan(0.01);
   });
 }
 
-for (const viewport of [PHONE, LAPTOP]) {
+for (const viewport of sampled([PHONE, LAPTOP], { ci: 1 })) {
   test(`links, Back and a reload keep their place at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.goto(TROUBLESHOOTING, { waitUntil: 'networkidle' });

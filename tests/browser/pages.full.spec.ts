@@ -56,7 +56,6 @@ const oneOfEachKind = [
   '/rules/',
   '/stacked/read/',
   '/start/',
-  '/your-manifests/',
 ];
 const drawn = sampled(addresses, { ci: oneOfEachKind, deep: 20 });
 // The cheaper scan can't open a lab.
@@ -152,7 +151,7 @@ test('printing hides the interactive controls', async ({ page }) => {
   await expect(shown).toHaveCount(0);
 });
 
-test('a full stop after inline code doesn’t wrap onto the next line', async ({ page }) => {
+sampled(test)('a full stop after inline code doesn’t wrap onto the next line', async ({ page }) => {
   await page.goto('/proxy/');
   const sentence = page.locator('p', { hasText: 'reach the Service by its name' });
   const name = sentence.locator('code', { hasText: /^shop$/ }).first();

@@ -1,8 +1,9 @@
 // The pages around the chapters: learning paths, predictions, playground links and the sidebar.
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-test('a learning path shows the reader’s progress', async ({ page }) => {
+sampled(test)('a learning path shows the reader’s progress', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/kubelet/');
   await lab.solve();
@@ -26,7 +27,7 @@ test('a wrong prediction shows the actual outcome', async ({ page }) => {
   await expect(question.getByText('They keep running on their nodes.').last()).toBeVisible();
 });
 
-test('a playground question links to its cluster', async ({ page }) => {
+sampled(test)('a playground question links to its cluster', async ({ page }) => {
   await page.goto('/playground/');
   await page.getByRole('link', { name: 'Open etcd-5' }).click();
   await expect(new LabPage(page).machine('etcd-5')).toBeVisible({ timeout: 15_000 });

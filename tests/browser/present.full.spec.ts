@@ -242,106 +242,114 @@ test('a quick answer runs its demo, and an embed ignores ?present', async ({ pag
   await expect(page.locator('.q-present, [data-present-link]:visible')).toHaveCount(0);
 });
 
-test('a clicker reaches a demo’s last action, below its text, and survives a reload', async ({
-  page,
-}) => {
-  const demo = page.locator('.q-present [data-demo=controllers-off]');
-  await page.goto('/start/?present#controllers-replace-whats-missing');
-  await expect(caption(page)).toContainText('Instead of creating pods yourself');
-  await expect(demo).toBeInViewport({ ratio: 1 });
-  while ((await forward(page).textContent()) === 'More') await press(page, 'Space');
-  await forward(page).click();
-  await expectIdle(page);
-  await press(page, 'Space');
-  await expect(demo, 'Space doesn’t also click the focused button').toHaveAttribute('data-done');
-  await expect(forward(page)).toHaveText('Next');
-  await press(page, 'ArrowDown');
-  await expect(caption(page)).toContainText('While the controller manager is stopped');
+sampled(test)(
+  'a clicker reaches a demo’s last action, below its text, and survives a reload',
+  async ({ page }) => {
+    const demo = page.locator('.q-present [data-demo=controllers-off]');
+    await page.goto('/start/?present#controllers-replace-whats-missing');
+    await expect(caption(page)).toContainText('Instead of creating pods yourself');
+    await expect(demo).toBeInViewport({ ratio: 1 });
+    while ((await forward(page).textContent()) === 'More') await press(page, 'Space');
+    await forward(page).click();
+    await expectIdle(page);
+    await press(page, 'Space');
+    await expect(demo, 'Space doesn’t also click the focused button').toHaveAttribute('data-done');
+    await expect(forward(page)).toHaveText('Next');
+    await press(page, 'ArrowDown');
+    await expect(caption(page)).toContainText('While the controller manager is stopped');
 
-  await page.reload();
-  await expect(caption(page)).toContainText('While the controller manager is stopped', {
-    timeout: 60_000,
-  });
-  await expect(demo).toHaveAttribute('data-done');
-  const text = await caption(page).innerText();
-  await press(page, '.');
-  await expect(page.locator('html')).toHaveAttribute('data-blank');
-  await press(page, 'PageDown');
-  await expect(page.locator('html')).not.toHaveAttribute('data-blank');
-  expect(await caption(page).innerText()).toBe(text);
-  while ((await forward(page).textContent()) === 'More') await press(page, 'ArrowRight');
-  await expect(forward(page)).toHaveText('Start the controller manager');
-  await press(page, 'ArrowRight');
-  await expect(demo).toContainText('The Deployment has 2 pods again');
-  await page.keyboard.press('Escape');
-  await expect(page).toHaveURL('/start/#controllers-replace-whats-missing');
-});
+    await page.reload();
+    await expect(caption(page)).toContainText('While the controller manager is stopped', {
+      timeout: 60_000,
+    });
+    await expect(demo).toHaveAttribute('data-done');
+    const text = await caption(page).innerText();
+    await press(page, '.');
+    await expect(page.locator('html')).toHaveAttribute('data-blank');
+    await press(page, 'PageDown');
+    await expect(page.locator('html')).not.toHaveAttribute('data-blank');
+    expect(await caption(page).innerText()).toBe(text);
+    while ((await forward(page).textContent()) === 'More') await press(page, 'ArrowRight');
+    await expect(forward(page)).toHaveText('Start the controller manager');
+    await press(page, 'ArrowRight');
+    await expect(demo).toContainText('The Deployment has 2 pods again');
+    await page.keyboard.press('Escape');
+    await expect(page).toHaveURL('/start/#controllers-replace-whats-missing');
+  },
+);
 
-test('in a chapter, a figure takes the lab’s place, and the keys press its button', async ({
-  page,
-}) => {
-  const demo = page.locator('.q-present [data-demo]');
-  const lab = page.locator('.q-present .q-lab');
-  await page.goto('/external/?present#compare-stacked-and-external-etcd');
-  await expect(caption(page)).toContainText('runs the same failures', { timeout: 60_000 });
-  await expect(page.locator('.q-present .primary:visible')).toHaveCount(1);
-  await expect(demo).toBeInViewport({ ratio: 1 });
-  await expect(lab).toBeHidden();
-  while ((await forward(page).textContent()) === 'More') await press(page, 'PageDown');
-  await expect(forward(page)).toHaveText('Stop one etcd member');
-  await press(page, 'PageDown');
-  await expect(demo).toHaveAttribute('data-done');
-  await expect(forward(page)).toHaveText('Stop a second member');
-  await press(page, 'PageUp');
-  await expect(demo).toHaveAttribute('data-moves', '0');
+sampled(test)(
+  'in a chapter, a figure takes the lab’s place, and the keys press its button',
+  async ({ page }) => {
+    const demo = page.locator('.q-present [data-demo]');
+    const lab = page.locator('.q-present .q-lab');
+    await page.goto('/external/?present#compare-stacked-and-external-etcd');
+    await expect(caption(page)).toContainText('runs the same failures', { timeout: 60_000 });
+    await expect(page.locator('.q-present .primary:visible')).toHaveCount(1);
+    await expect(demo).toBeInViewport({ ratio: 1 });
+    await expect(lab).toBeHidden();
+    while ((await forward(page).textContent()) === 'More') await press(page, 'PageDown');
+    await expect(forward(page)).toHaveText('Stop one etcd member');
+    await press(page, 'PageDown');
+    await expect(demo).toHaveAttribute('data-done');
+    await expect(forward(page)).toHaveText('Stop a second member');
+    await press(page, 'PageUp');
+    await expect(demo).toHaveAttribute('data-moves', '0');
 
-  while (await demo.isVisible()) await press(page, 'PageUp');
-  await expect(lab).toBeVisible();
-});
+    while (await demo.isVisible()) await press(page, 'PageUp');
+    await expect(lab).toBeVisible();
+  },
+);
 
-test('a clicker gets out of a terminal, and a chapter survives a reload', async ({ page }) => {
-  const openTerminal = async (): Promise<void> => {
+sampled(test)(
+  'a clicker gets out of a terminal, and a chapter survives a reload',
+  async ({ page }) => {
+    const openTerminal = async (): Promise<void> => {
+      await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+      await expect(page.locator('.q-screen:not([hidden]) textarea')).toBeFocused();
+      await expect(page.locator('.q-screen:not([hidden])')).toContainText('root@workstation');
+    };
+    await page.goto(STEP);
+    await expect(forward(page)).toHaveText('Ask the room', { timeout: 60_000 });
+    await openTerminal();
+    await press(page, 'ArrowRight');
+    await expect(forward(page)).toHaveText('Find out');
+    await press(page, 'Space', 2);
+    await page.reload();
+    await expect(caption(page)).toContainText('pod/test created', { timeout: 60_000 });
+    await expectIdle(page);
+    await diagram(page).locator('[data-target="component/cp-1/kube-scheduler"]').click();
+    await press(page, 'ArrowRight');
+    await expect(caption(page)).toContainText(/test +0\/1 +Pending/);
+  },
+);
+
+sampled(test)(
+  'Escape closes one thing at a time, and a playground keeps its cluster',
+  async ({ page }) => {
+    const terminal = page.locator('.q-screen:not([hidden])');
+    const pod = diagram(page).locator('[data-target$="/kept"]');
+    await page.goto('/playground/?present');
+    await expect(diagram(page)).toBeVisible({ timeout: 60_000 });
     await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-    await expect(page.locator('.q-screen:not([hidden]) textarea')).toBeFocused();
-    await expect(page.locator('.q-screen:not([hidden])')).toContainText('root@workstation');
-  };
-  await page.goto(STEP);
-  await expect(forward(page)).toHaveText('Ask the room', { timeout: 60_000 });
-  await openTerminal();
-  await press(page, 'ArrowRight');
-  await expect(forward(page)).toHaveText('Find out');
-  await press(page, 'Space', 2);
-  await page.reload();
-  await expect(caption(page)).toContainText('pod/test created', { timeout: 60_000 });
-  await expectIdle(page);
-  await diagram(page).locator('[data-target="component/cp-1/kube-scheduler"]').click();
-  await press(page, 'ArrowRight');
-  await expect(caption(page)).toContainText(/test +0\/1 +Pending/);
-});
+    await expect(terminal).toContainText('root@workstation', { timeout: 60_000 });
+    await page.keyboard.type('kubectl run kept --image=nginx\n');
+    await pod.click({ timeout: 60_000 });
+    await expect(page.locator('.q-inspector')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(page.locator('.q-inspector')).toBeHidden();
+    await expect(terminal).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(terminal).toBeHidden();
+    await page.keyboard.press('Escape');
+    await expect(page).not.toHaveURL(/present/);
+    await page.goBack();
+    await page.reload();
+    await expect(pod).toBeVisible({ timeout: 60_000 });
+  },
+);
 
-test('Escape closes one thing at a time, and a playground keeps its cluster', async ({ page }) => {
-  const terminal = page.locator('.q-screen:not([hidden])');
-  const pod = diagram(page).locator('[data-target$="/kept"]');
-  await page.goto('/playground/?present');
-  await expect(diagram(page)).toBeVisible({ timeout: 60_000 });
-  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-  await expect(terminal).toContainText('root@workstation', { timeout: 60_000 });
-  await page.keyboard.type('kubectl run kept --image=nginx\n');
-  await pod.click({ timeout: 60_000 });
-  await expect(page.locator('.q-inspector')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(page.locator('.q-inspector')).toBeHidden();
-  await expect(terminal).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(terminal).toBeHidden();
-  await page.keyboard.press('Escape');
-  await expect(page).not.toHaveURL(/present/);
-  await page.goBack();
-  await page.reload();
-  await expect(pod).toBeVisible({ timeout: 60_000 });
-});
-
-test('a change of cluster stays in full screen, in both directions', async ({ page }) => {
+sampled(test)('a change of cluster stays in full screen, in both directions', async ({ page }) => {
   const host = (name: string) => diagram(page).locator(`[data-target="host/${name}"]`);
   const title = caption(page).getByRole('heading').first();
   await page.goto('/essentials/high-availability/?present#api-servers-share-the-load');

@@ -96,17 +96,20 @@ test('a goal’s commands are collapsed, except in print or when they answer a p
   expect(await findViolations(page)).toEqual([]);
 });
 
-test('a team’s page keeps its step card on a lab that has checklists', async ({ page }) => {
-  const lab = new LabPage(page);
-  await useTeamPage(page, 'external');
-  await lab.open('/external/');
-  await expect(lab.foot).toContainText('1 of 6');
-  await lab.terminal('workstation').focus();
-  await lab.run('kubectl get nodes; etcdctl member list');
-  await lab.expectDone(1);
-  await lab.run('true');
-  await expect(lab.steps.getByRole('heading')).toContainText('Power off two control-plane nodes');
-});
+sampled(test)(
+  'a team’s page keeps its step card on a lab that has checklists',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await useTeamPage(page, 'external');
+    await lab.open('/external/');
+    await expect(lab.foot).toContainText('1 of 6');
+    await lab.terminal('workstation').focus();
+    await lab.run('kubectl get nodes; etcdctl member list');
+    await lab.expectDone(1);
+    await lab.run('true');
+    await expect(lab.steps.getByRole('heading')).toContainText('Power off two control-plane nodes');
+  },
+);
 
 test('a prediction stored by an earlier release keeps its answer', async ({ page }) => {
   await useTeamPage(page, 'quorum');
@@ -146,7 +149,7 @@ sampled(test)(
   },
 );
 
-test('the chapter text, the frame and the step card stay in sync', async ({ page }) => {
+sampled(test)('the chapter text, the frame and the step card stay in sync', async ({ page }) => {
   // This page's closing sections are so short that one click on Next would reach both, and
   // the page would end before the last one had scrolled up.
   const gaps = '<style>#in-production, #quiz { margin-block: 100vh 4rem !important }</style>';

@@ -1,3 +1,4 @@
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
@@ -52,23 +53,26 @@ test('a playground’s rule is edited, refused, restored and brought back', asyn
   await expect(notes).toContainText('The rule in quorum.ts was changed');
 });
 
-test('several changed rules share a note, and a rule opens at its return', async ({ page }) => {
-  const lab = new LabPage(page);
-  const notes = lab.lab.getByRole('region', { name: 'Edited rules' });
-  await lab.open('/playground/?topology=stacked-1-2');
-  await lab.terminal('workstation').focus();
-  await lab.type("sed -i 's/return /return !!/' rules/backends.ts rules/endpoints.ts");
-  await expect(notes.getByRole('paragraph')).toHaveText(/^2 rules were changed/);
+sampled(test)(
+  'several changed rules share a note, and a rule opens at its return',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const notes = lab.lab.getByRole('region', { name: 'Edited rules' });
+    await lab.open('/playground/?topology=stacked-1-2');
+    await lab.terminal('workstation').focus();
+    await lab.type("sed -i 's/return /return !!/' rules/backends.ts rules/endpoints.ts");
+    await expect(notes.getByRole('paragraph')).toHaveText(/^2 rules were changed/);
 
-  await notes.getByRole('button', { name: 'backends.ts' }).click();
-  await expect(lab.lab.locator('.cm-activeLineGutter')).toHaveText('7');
-  await expect(lab.lab.locator('.cm-line', { hasText: 'return !!' })).toBeInViewport();
+    await notes.getByRole('button', { name: 'backends.ts' }).click();
+    await expect(lab.lab.locator('.cm-activeLineGutter')).toHaveText('7');
+    await expect(lab.lab.locator('.cm-line', { hasText: 'return !!' })).toBeInViewport();
 
-  await notes.getByRole('button', { name: 'Restore the originals' }).click();
-  await expect(notes).toHaveCount(0);
-  await lab.lab
-    .getByRole('region', { name: 'Terminals' })
-    .getByRole('button', { name: /^Undo/ })
-    .click();
-  await expect(notes.getByRole('paragraph')).toHaveText(/^2 rules were changed/);
-});
+    await notes.getByRole('button', { name: 'Restore the originals' }).click();
+    await expect(notes).toHaveCount(0);
+    await lab.lab
+      .getByRole('region', { name: 'Terminals' })
+      .getByRole('button', { name: /^Undo/ })
+      .click();
+    await expect(notes.getByRole('paragraph')).toHaveText(/^2 rules were changed/);
+  },
+);

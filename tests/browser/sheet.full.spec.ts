@@ -99,49 +99,55 @@ sampled(test)(
   },
 );
 
-test('shows the task above one pane, and the etcd members above the terminal', async ({ page }) => {
-  await useTeamPage(page, 'quorum');
-  await page.setViewportSize(phone);
-  const lab = new LabPage(page);
-  await page.goto(chapter);
-  await page.getByRole('link', { name: 'Open the lab' }).click();
-  await expect(lab.steps).toBeInViewport({ ratio: 1 });
-  await expect(lab.terminalPanel).toBeInViewport({ ratio: 1 });
-  await expect(lab.picture).toBeHidden();
-  await lab.solve();
-  await lab.expectPrompt();
-  const members = lab.lab.getByRole('list', { name: 'etcd members' });
-  await expect(members).toContainText('leader');
-  await expect(lab.steps.getByText(/^Done:/)).toBeInViewport();
-  await lab.show('Diagram');
-  await expect(lab.steps).toBeInViewport({ ratio: 1 });
-  await expect(lab.picture).toBeInViewport({ ratio: 1 });
-  await lab.perform(lab.machine('etcd-2'), 'Power off');
-  await lab.show('Terminal');
-  await expect(members).toContainText('etcd-2 powered off');
-  await expect(lab.steps).toContainText('Step 2 of');
-});
+sampled(test)(
+  'shows the task above one pane, and the etcd members above the terminal',
+  async ({ page }) => {
+    await useTeamPage(page, 'quorum');
+    await page.setViewportSize(phone);
+    const lab = new LabPage(page);
+    await page.goto(chapter);
+    await page.getByRole('link', { name: 'Open the lab' }).click();
+    await expect(lab.steps).toBeInViewport({ ratio: 1 });
+    await expect(lab.terminalPanel).toBeInViewport({ ratio: 1 });
+    await expect(lab.picture).toBeHidden();
+    await lab.solve();
+    await lab.expectPrompt();
+    const members = lab.lab.getByRole('list', { name: 'etcd members' });
+    await expect(members).toContainText('leader');
+    await expect(lab.steps.getByText(/^Done:/)).toBeInViewport();
+    await lab.show('Diagram');
+    await expect(lab.steps).toBeInViewport({ ratio: 1 });
+    await expect(lab.picture).toBeInViewport({ ratio: 1 });
+    await lab.perform(lab.machine('etcd-2'), 'Power off');
+    await lab.show('Terminal');
+    await expect(members).toContainText('etcd-2 powered off');
+    await expect(lab.steps).toContainText('Step 2 of');
+  },
+);
 
-test('a rehearsal opens its lab after a tap that came before its text', async ({ page }) => {
-  await page.setViewportSize(phone);
-  const lab = new LabPage(page);
-  const parser = Promise.withResolvers<void>();
-  await page.route(/-worker[^/]*\.js$/, (route) => parser.promise.then(() => route.continue()));
-  await page.goto('/rehearse/restore-etcd/');
-  await page.getByRole('link', { name: 'Open the lab' }).click();
-  await expect(page.getByText('Loading the lab…')).toBeAttached();
-  parser.resolve();
-  await expect(lab.steps).toBeInViewport({ timeout: 60_000 });
-  await expect(page).not.toHaveURL(/#lab/);
+sampled(test)(
+  'a rehearsal opens its lab after a tap that came before its text',
+  async ({ page }) => {
+    await page.setViewportSize(phone);
+    const lab = new LabPage(page);
+    const parser = Promise.withResolvers<void>();
+    await page.route(/-worker[^/]*\.js$/, (route) => parser.promise.then(() => route.continue()));
+    await page.goto('/rehearse/restore-etcd/');
+    await page.getByRole('link', { name: 'Open the lab' }).click();
+    await expect(page.getByText('Loading the lab…')).toBeAttached();
+    parser.resolve();
+    await expect(lab.steps).toBeInViewport({ timeout: 60_000 });
+    await expect(page).not.toHaveURL(/#lab/);
 
-  // A Markdown lab at 400% zoom.
-  await lab.expectPrompt();
-  await expectZoomedTerminal(lab);
-  await page.goBack();
-  await expectZoomedText(page);
-});
+    // A Markdown lab at 400% zoom.
+    await lab.expectPrompt();
+    await expectZoomedTerminal(lab);
+    await page.goBack();
+    await expectZoomedText(page);
+  },
+);
 
-test('the diagnosis drill can be used at 400% zoom', async ({ page }) => {
+sampled(test)('the diagnosis drill can be used at 400% zoom', async ({ page }) => {
   const lab = new LabPage(page);
   await page.goto('/diagnose/?from=all');
   await expect(page.locator('.xterm-helper-textarea')).toBeAttached({ timeout: 60_000 });
@@ -149,7 +155,7 @@ test('the diagnosis drill can be used at 400% zoom', async ({ page }) => {
   await expectZoomedTerminal(lab);
 });
 
-test('keeps the prompt visible above the on-screen keyboard', async ({ page }) => {
+sampled(test)('keeps the prompt visible above the on-screen keyboard', async ({ page }) => {
   await page.setViewportSize(phone);
   const lab = new LabPage(page);
   await page.goto(chapter);
@@ -216,7 +222,7 @@ test.describe('on a touch screen', () => {
     await expect(lab.terminal('workstation')).toHaveValue('');
   });
 
-  test('keeps the prompt, the present and a rotated lab in view', async ({ page }) => {
+  sampled(test)('keeps the prompt, the present and a rotated lab in view', async ({ page }) => {
     const lab = new LabPage(page);
     await page.goto(chapter);
     await page.getByRole('link', { name: 'Open the lab' }).tap();
@@ -244,7 +250,7 @@ test.describe('on a touch screen', () => {
     await expect(lab.lab.locator('.q-time-strips')).toBeInViewport({ ratio: 0.99 });
   });
 
-  test('Start over takes the text back to the first step too', async ({ page }) => {
+  sampled(test)('Start over takes the text back to the first step too', async ({ page }) => {
     const lab = new LabPage(page);
     await page.goto(chapter);
     await lab.turn('Next');

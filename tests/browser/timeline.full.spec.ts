@@ -1,4 +1,5 @@
 // Rewinding a lab to before an earlier input, and returning to the previous run.
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { recordAnnouncements } from './announcements.ts';
 import { expect, test } from './fixtures.ts';
@@ -69,7 +70,7 @@ test('rewinds to before a fault and returns, by keyboard', async ({ page }) => {
   await expect(lab.screen).toContainText(/\+ 2\)\)\s*42/);
 });
 
-test('saving a new file during a rewind completes after the rewind', async ({ page }) => {
+sampled(test)('saving a new file during a rewind completes after the rewind', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.perform(lab.machine('etcd-2'), 'Stop etcd');
@@ -165,7 +166,7 @@ test('an outage can be dragged through, and its key moment survives a reload', a
   await expect(server).not.toContainText('stopped');
 });
 
-test('the look-back badge leaves the Inside tabs uncovered', async ({ page }) => {
+sampled(test)('the look-back badge leaves the Inside tabs uncovered', async ({ page }) => {
   const lab = new LabPage(page);
   await page.setViewportSize({ width: 1366, height: 768 });
   await lab.open('/webhooks/');

@@ -1,6 +1,7 @@
 // The site under a browser's translation, which translator.ts imitates with capitals.
 import type { Locator, Page } from '@playwright/test';
 import { hostIndexOf } from '../../labs/host/protocol/attempt.ts';
+import { sampled } from '../sampling.ts';
 import { BOOT, finishMove, textOf } from './demo-page.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -19,12 +20,14 @@ async function expectTranslated(element: Locator, english: string): Promise<void
   await expect.poll(async () => wordsOf((await element.textContent())!)).toEqual(wordsOf(words));
 }
 
-for (const [translator, when] of [
+const translations = [
   ['chrome', 'before'],
   ['chrome', 'during'],
   ['firefox', 'during'],
   ['unmarked', 'before'],
-] as const) {
+] as const;
+
+for (const [translator, when] of sampled(translations, { ci: 1, deep: 2 })) {
   test(`a demo’s sentence follows its picture: ${translator}, ${when}`, async ({ page }) => {
     await page.clock.install();
     await page.goto('/answers/dead-node/#demo-dead-node');
@@ -54,7 +57,7 @@ for (const [translator, when] of [
   });
 }
 
-for (const when of ['before', 'during']) {
+for (const when of sampled(['before', 'during'], { ci: 1 })) {
   test(`a chapter’s steps pass, with a translation that starts ${when} it`, async ({ page }) => {
     const lab = new LabPage(page);
     const shown = page.locator('.q-page[data-shown]');
@@ -90,7 +93,9 @@ for (const when of ['before', 'during']) {
     }
     await expect(lab.progress).toHaveAccessibleName(/^(\d+) of \1 steps done$/i);
   });
+}
 
+for (const when of sampled(['before', 'during'], { deep: 1 })) {
   test(`an incident is resolved, with a translation that starts ${when} it`, async ({ page }) => {
     const host = `worker-${hostIndexOf('1aaaaa', 2) + 1}`;
     const fix = `ssh ${host} systemctl enable --now kubelet`;
@@ -116,7 +121,7 @@ for (const when of ['before', 'during']) {
   });
 }
 
-test('Run and Copy use the original command', async ({ context, page }) => {
+sampled(test)('Run and Copy use the original command', async ({ context, page }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const readClipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
   const command = 'kubectl create deployment web --image=nginx --replicas=3';

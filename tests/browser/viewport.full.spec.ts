@@ -171,45 +171,51 @@ test('pane dividers move by pointer and keyboard, and survive a reload', async (
   expect(await diagramHeight()).toBeGreaterThan(height - 50);
 });
 
-test('wide tables don’t wrap, and the terminal resizes to fit its output', async ({ page }) => {
-  const lab = new LabPage(page);
-  await lab.open();
-  await lab.terminal('workstation').focus();
-  await lab.type('etcdctl endpoint status --cluster -w table');
-  await lab.lab.getByRole('button', { name: 'Back to the prompt' }).press('Enter');
-  await expect(lab.screen.locator('div', { hasText: /ENDPOINT.*ERRORS/ })).toHaveCount(1);
-  const panel = lab.terminalPanel;
-  const scrolled = () => panel.evaluate((element) => element.scrollLeft);
-  expect(await scrolled()).toBe(0);
-  await page.keyboard.type(`echo ${'far '.repeat(32)}`);
-  await expect(lab.screen.locator('div', { hasText: 'far far' })).toHaveCount(2);
-  expect(await scrolled()).toBe(0);
-  await page.keyboard.press('Control+c');
-  await page.keyboard.type('watch date\r');
-  await expect(lab.screen).toContainText('Every 2.0s: date');
-  await expect
-    .poll(() => panel.evaluate((element) => element.scrollWidth - element.clientWidth), waitOptions)
-    .toBe(0);
-  await expect(lab.stage).toBeVisible();
-  await page.keyboard.press('Control+c');
-  await lab.expectLastLine(/#$/);
+sampled(test)(
+  'wide tables don’t wrap, and the terminal resizes to fit its output',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await lab.open();
+    await lab.terminal('workstation').focus();
+    await lab.type('etcdctl endpoint status --cluster -w table');
+    await lab.lab.getByRole('button', { name: 'Back to the prompt' }).press('Enter');
+    await expect(lab.screen.locator('div', { hasText: /ENDPOINT.*ERRORS/ })).toHaveCount(1);
+    const panel = lab.terminalPanel;
+    const scrolled = () => panel.evaluate((element) => element.scrollLeft);
+    expect(await scrolled()).toBe(0);
+    await page.keyboard.type(`echo ${'far '.repeat(32)}`);
+    await expect(lab.screen.locator('div', { hasText: 'far far' })).toHaveCount(2);
+    expect(await scrolled()).toBe(0);
+    await page.keyboard.press('Control+c');
+    await page.keyboard.type('watch date\r');
+    await expect(lab.screen).toContainText('Every 2.0s: date');
+    await expect
+      .poll(
+        () => panel.evaluate((element) => element.scrollWidth - element.clientWidth),
+        waitOptions,
+      )
+      .toBe(0);
+    await expect(lab.stage).toBeVisible();
+    await page.keyboard.press('Control+c');
+    await lab.expectLastLine(/#$/);
 
-  // Long output and editors temporarily take over the diagram's space.
-  const rows = await countRows(lab);
-  const scrolledTo = await page.evaluate(() => scrollY);
-  await lab.run(`seq ${rows + 2}`);
-  await expect.poll(() => countRows(lab)).toBeGreaterThan(rows + 3);
-  await expect(lab.screen).toContainText(`seq ${rows + 2}`);
-  await lab.run('true');
-  await expect.poll(() => countRows(lab)).toBe(rows);
-  await lab.type('nano notes');
-  await expect.poll(() => countRows(lab)).toBeGreaterThan(rows + 15);
-  await page.keyboard.press('Control+x');
-  await expect.poll(() => countRows(lab)).toBe(rows);
-  expect(await page.evaluate(() => scrollY), 'typing scrolled the text').toBe(scrolledTo);
+    // Long output and editors temporarily take over the diagram's space.
+    const rows = await countRows(lab);
+    const scrolledTo = await page.evaluate(() => scrollY);
+    await lab.run(`seq ${rows + 2}`);
+    await expect.poll(() => countRows(lab)).toBeGreaterThan(rows + 3);
+    await expect(lab.screen).toContainText(`seq ${rows + 2}`);
+    await lab.run('true');
+    await expect.poll(() => countRows(lab)).toBe(rows);
+    await lab.type('nano notes');
+    await expect.poll(() => countRows(lab)).toBeGreaterThan(rows + 15);
+    await page.keyboard.press('Control+x');
+    await expect.poll(() => countRows(lab)).toBe(rows);
+    expect(await page.evaluate(() => scrollY), 'typing scrolled the text').toBe(scrolledTo);
 
-  await expectForcedColors(lab);
-});
+    await expectForcedColors(lab);
+  },
+);
 
 /** The cursor, the selection and the current step must differ from what's around them. */
 async function expectForcedColors({ page, screen, terminalPanel }: LabPage): Promise<void> {
@@ -228,7 +234,7 @@ async function expectForcedColors({ page, screen, terminalPanel }: LabPage): Pro
   expect([fills[0], fills.at(-1)]).toEqual([black, 'rgb(255, 255, 255)']);
 }
 
-test('the site menu starts collapsed, and opens on a click', async ({ page }) => {
+sampled(test)('the site menu starts collapsed, and opens on a click', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   const link = page.locator('#starlight__sidebar [aria-current=page]');

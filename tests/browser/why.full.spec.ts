@@ -92,22 +92,27 @@ test('a chapter explains a failed command, and rewinds to before its cause', asy
   });
 });
 
-test('an open answer says when the cluster has moved on, and drops its marks', async ({ page }) => {
-  const lab = new LabPage(page);
-  const answer = answerOf(page);
-  const marks = lab.stage.locator('.q-why-mark');
-  await lab.open();
-  await lab.terminal('workstation').focus();
-  await lab.run('ssh etcd-1 systemctl stop etcd; ssh etcd-2 systemctl stop etcd; etcdctl put a b');
-  await button(lab.lab, 'Why?').click();
-  await expect(marks.first()).toBeVisible();
-  await lab.terminal('workstation').focus();
-  await lab.run('ssh etcd-2 systemctl start etcd');
-  await expect(answer).toContainText('This answer is from earlier.');
-  await expect(marks).toHaveCount(0);
-  await expect(answer.locator('.q-why-cause')).toHaveText([/etcd-1/, /etcd-2/]);
-  await expect(button(answer, 'Ask again')).toBeVisible();
-});
+sampled(test)(
+  'an open answer says when the cluster has moved on, and drops its marks',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const answer = answerOf(page);
+    const marks = lab.stage.locator('.q-why-mark');
+    await lab.open();
+    await lab.terminal('workstation').focus();
+    await lab.run(
+      'ssh etcd-1 systemctl stop etcd; ssh etcd-2 systemctl stop etcd; etcdctl put a b',
+    );
+    await button(lab.lab, 'Why?').click();
+    await expect(marks.first()).toBeVisible();
+    await lab.terminal('workstation').focus();
+    await lab.run('ssh etcd-2 systemctl start etcd');
+    await expect(answer).toContainText('This answer is from earlier.');
+    await expect(marks).toHaveCount(0);
+    await expect(answer.locator('.q-why-cause')).toHaveText([/etcd-1/, /etcd-2/]);
+    await expect(button(answer, 'Ask again')).toBeVisible();
+  },
+);
 
 /** Evidence has just run, which only reads. Any other command may have been a repair. */
 async function checkAskingAgain(lab: LabPage): Promise<void> {
@@ -174,102 +179,112 @@ async function checkPlaces(lab: LabPage): Promise<void> {
   await page.setViewportSize(size);
 }
 
-test('a suspect is checked in a worker of its own, which ends with the answer', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  const answer = answerOf(page);
-  await lab.open('/playground/?topology=etcd-3');
-  for (const host of ['etcd-2', 'etcd-3']) await lab.shape(`power/${host}`).click();
-  await expect(lab.lab.locator('.q-narration')).toContainText(/fail/);
-  // The request is noted instead of sent, so the replay never ends by itself.
-  await page.evaluate(() => {
-    const { postMessage, terminate } = Worker.prototype;
-    Worker.prototype.postMessage = function (this: Worker, request: { type: string }) {
-      if (request.type !== 'experiment') return postMessage.call(this, request);
-      document.body.dataset['experiment'] = 'started';
-      this.terminate = () => {
-        document.body.dataset['experiment'] = 'ended';
-        terminate.call(this);
+sampled(test)(
+  'a suspect is checked in a worker of its own, which ends with the answer',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const answer = answerOf(page);
+    await lab.open('/playground/?topology=etcd-3');
+    for (const host of ['etcd-2', 'etcd-3']) await lab.shape(`power/${host}`).click();
+    await expect(lab.lab.locator('.q-narration')).toContainText(/fail/);
+    // The request is noted instead of sent, so the replay never ends by itself.
+    await page.evaluate(() => {
+      const { postMessage, terminate } = Worker.prototype;
+      Worker.prototype.postMessage = function (this: Worker, request: { type: string }) {
+        if (request.type !== 'experiment') return postMessage.call(this, request);
+        document.body.dataset['experiment'] = 'started';
+        this.terminate = () => {
+          document.body.dataset['experiment'] = 'ended';
+          terminate.call(this);
+        };
       };
-    };
-  });
-  await button(lab.lab, 'Why?').click();
-  await expect(answer.locator('.q-why-cause')).toHaveText([/^Suspect/, /^Suspect/]);
-  await expect(answer.locator('.q-why-proof')).toContainText('Replaying the lab');
-  await expect(page.locator('body')).toHaveAttribute('data-experiment', 'started');
-  await page.keyboard.press('Escape');
-  await expect(page.locator('body')).toHaveAttribute('data-experiment', 'ended');
-});
+    });
+    await button(lab.lab, 'Why?').click();
+    await expect(answer.locator('.q-why-cause')).toHaveText([/^Suspect/, /^Suspect/]);
+    await expect(answer.locator('.q-why-proof')).toContainText('Replaying the lab');
+    await expect(page.locator('body')).toHaveAttribute('data-experiment', 'started');
+    await page.keyboard.press('Escape');
+    await expect(page.locator('body')).toHaveAttribute('data-experiment', 'ended');
+  },
+);
 
-test('a phone shows a tall diagram whole, above an answer that scrolls', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const lab = new LabPage(page);
-  await page.goto('/playground/?topology=external-3-3-2');
-  await page.locator('.q-frame-open').click();
-  for (const host of ['etcd-2', 'etcd-3'])
-    await lab.shape(`power/${host}`).click({ timeout: 60_000 });
-  await expect(lab.lab.locator('.q-narration')).toContainText('The API is down');
-  await button(lab.lab, 'Why?').click();
-  const answer = answerOf(page);
-  await expect(answer).toContainText('powered off');
-  for (const host of ['etcd-1', 'worker-2'])
-    await expect(lab.machine(host)).toBeInViewport({ ratio: 0.99 });
-  const cue = answer.locator('.q-scroll-cue');
-  await expect(cue).toBeInViewport();
-  await answer.press('End');
-  await expect(cue).toHaveCount(0);
-});
+sampled(test)(
+  'a phone shows a tall diagram whole, above an answer that scrolls',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const lab = new LabPage(page);
+    await page.goto('/playground/?topology=external-3-3-2');
+    await page.locator('.q-frame-open').click();
+    for (const host of ['etcd-2', 'etcd-3'])
+      await lab.shape(`power/${host}`).click({ timeout: 60_000 });
+    await expect(lab.lab.locator('.q-narration')).toContainText('The API is down');
+    await button(lab.lab, 'Why?').click();
+    const answer = answerOf(page);
+    await expect(answer).toContainText('powered off');
+    for (const host of ['etcd-1', 'worker-2'])
+      await expect(lab.machine(host)).toBeInViewport({ ratio: 0.99 });
+    const cue = answer.locator('.q-scroll-cue');
+    await expect(cue).toBeInViewport();
+    await answer.press('End');
+    await expect(cue).toHaveCount(0);
+  },
+);
 
-test('a resting clock wakes unnoticed, and a replay for Why? shows progress', async ({ page }) => {
-  const lab = new LabPage(page);
-  const clock = lab.clock.locator('.q-clock');
-  await lab.open('/playground/?topology=stacked-1-2');
-  await lab.openClock();
-  await button(lab.lab, 'Skip 5 min').click();
-  await expect(clock).toHaveAttribute('data-resting', { timeout: 90_000 });
-  await expect(button(lab.lab, 'Pause')).toBeVisible();
-  await expect(lab.lab.locator('.q-narration')).not.toContainText(/paused/i);
-  const rested = await clock.innerText();
+sampled(test)(
+  'a resting clock wakes unnoticed, and a replay for Why? shows progress',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const clock = lab.clock.locator('.q-clock');
+    await lab.open('/playground/?topology=stacked-1-2');
+    await lab.openClock();
+    await button(lab.lab, 'Skip 5 min').click();
+    await expect(clock).toHaveAttribute('data-resting', { timeout: 90_000 });
+    await expect(button(lab.lab, 'Pause')).toBeVisible();
+    await expect(lab.lab.locator('.q-narration')).not.toContainText(/paused/i);
+    const rested = await clock.innerText();
 
-  await lab.terminal('workstation').focus();
-  await lab.run('kubectl cordon worker-1');
-  await expect(lab.screen).toContainText('worker-1 cordoned');
-  await expect(clock).not.toHaveText(rested);
-  await expect(clock).not.toHaveAttribute('data-resting');
+    await lab.terminal('workstation').focus();
+    await lab.run('kubectl cordon worker-1');
+    await expect(lab.screen).toContainText('worker-1 cordoned');
+    await expect(clock).not.toHaveText(rested);
+    await expect(clock).not.toHaveAttribute('data-resting');
 
-  await lab.shape('power/worker-2').click();
-  await lab.lookBackAt('worker-2');
-  // A locator could miss a bar that's shown only briefly.
-  const progress = page.waitForFunction(() => document.querySelector('.q-why-panel progress'));
-  await button(lab.lab, 'Why?').click();
-  await progress;
-  await expect(answerOf(page)).toContainText('This is about the cluster at');
-  await expect(answerOf(page).getByRole('progressbar')).toHaveCount(0);
-});
+    await lab.shape('power/worker-2').click();
+    await lab.lookBackAt('worker-2');
+    // A locator could miss a bar that's shown only briefly.
+    const progress = page.waitForFunction(() => document.querySelector('.q-why-panel progress'));
+    await button(lab.lab, 'Why?').click();
+    await progress;
+    await expect(answerOf(page)).toContainText('This is about the cluster at');
+    await expect(answerOf(page).getByRole('progressbar')).toHaveCount(0);
+  },
+);
 
-test('a team’s page hides Why? only until its step’s prediction is made', async ({ page }) => {
-  await useTeamPage(page, 'quorum');
-  const lab = new LabPage(page);
-  await lab.open();
-  await lab.perform(lab.machine('etcd-2'), 'Stop etcd');
-  // During an election, the answer would be about a failure.
-  await expect(lab.lab.locator('.q-narration')).toContainText(/is stopped.*still work/);
-  await expect(button(lab.lab, 'Why?')).toBeVisible();
-  const prediction = page.locator('q-choice.predict').last();
-  await prediction.hover();
-  await page.mouse.wheel(0, 100);
-  await expect(button(lab.lab, 'Why?')).toHaveCount(0);
-  await prediction.getByRole('radio').first().check();
-  const answer = answerOf(page);
-  await button(lab.lab, 'Why?').click();
-  await expect(answer.getByRole('list', { name: 'What keeps it working' })).toBeVisible();
-  await expect(answer).not.toContainText('What would stop it');
-  await page.keyboard.press('Escape');
-  await button(page, 'Show it now').last().click();
-  await button(lab.lab, 'Why?').click();
-  await expect(answer).toContainText('What would stop it');
-});
+sampled(test)(
+  'a team’s page hides Why? only until its step’s prediction is made',
+  async ({ page }) => {
+    await useTeamPage(page, 'quorum');
+    const lab = new LabPage(page);
+    await lab.open();
+    await lab.perform(lab.machine('etcd-2'), 'Stop etcd');
+    // During an election, the answer would be about a failure.
+    await expect(lab.lab.locator('.q-narration')).toContainText(/is stopped.*still work/);
+    await expect(button(lab.lab, 'Why?')).toBeVisible();
+    const prediction = page.locator('q-choice.predict').last();
+    await prediction.hover();
+    await page.mouse.wheel(0, 100);
+    await expect(button(lab.lab, 'Why?')).toHaveCount(0);
+    await prediction.getByRole('radio').first().check();
+    const answer = answerOf(page);
+    await button(lab.lab, 'Why?').click();
+    await expect(answer.getByRole('list', { name: 'What keeps it working' })).toBeVisible();
+    await expect(answer).not.toContainText('What would stop it');
+    await page.keyboard.press('Escape');
+    await button(page, 'Show it now').last().click();
+    await button(lab.lab, 'Why?').click();
+    await expect(answer).toContainText('What would stop it');
+  },
+);
 
 sampled(test)('a failed command is remembered after Undo and a reload', async ({ page }) => {
   const lab = new LabPage(page);

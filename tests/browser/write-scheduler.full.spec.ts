@@ -57,7 +57,7 @@ test('a scheduler saved in the editor passes, and survives a reload and a rewind
   expect(errors).toEqual([]);
 });
 
-test(
+sampled(test)(
   'node runs TypeScript that calls the API',
   { tag: sampled(['@firefox']) },
   async ({ page }) => {

@@ -61,7 +61,7 @@ const siteCauses = /allowed sites of your StackBlitz API key.*Referrer-Policy: s
 test.describe('with a service that refuses the site', () => {
   test.use({ behavior: 'refuses' });
 
-  test('the lab stays in the page', async ({ double, page }) => {
+  sampled(test)('the lab stays in the page', async ({ double, page }) => {
     const lab = new ContainerPage(page);
     await openAndAsk(lab);
     await expectWaitThenTimeout(lab, /^The WebContainer is booting\./);
@@ -105,15 +105,18 @@ sampled(test)(
   },
 );
 
-test('a policy that blocks the frame is reported immediately', async ({ double, page }) => {
-  const lab = new ContainerPage(page);
-  await askUnderPolicy(lab, (policy) => policy.replace(/frame-src[^;]*;/, ''));
-  await expectLabIntact(lab, /Content Security Policy blocks the WebContainer/);
-  await lab.state.getByRole('button', { name: 'Close' }).click();
-  await lab.ask();
-  await lab.expectInPage(/Content Security Policy blocks/);
-  expect(double.running).toEqual([]);
-});
+sampled(test)(
+  'a policy that blocks the frame is reported immediately',
+  async ({ double, page }) => {
+    const lab = new ContainerPage(page);
+    await askUnderPolicy(lab, (policy) => policy.replace(/frame-src[^;]*;/, ''));
+    await expectLabIntact(lab, /Content Security Policy blocks the WebContainer/);
+    await lab.state.getByRole('button', { name: 'Close' }).click();
+    await lab.ask();
+    await lab.expectInPage(/Content Security Policy blocks/);
+    expect(double.running).toEqual([]);
+  },
+);
 
 sampled(test)('a program that exits before its handshake is reported', async ({ double, page }) => {
   double.instead = { command: 'node', args: ['-e', 'console.error("no memory"); process.exit(7)'] };
@@ -174,7 +177,7 @@ sampled(test)(
   },
 );
 
-test('a page that isn’t cross-origin isolated says so under +', async ({ page }) => {
+sampled(test)('a page that isn’t cross-origin isolated says so under +', async ({ page }) => {
   await page.route('**/quorum/', async (route) => {
     const response = await route.fetch();
     const headers = { ...response.headers() };
@@ -193,7 +196,7 @@ test('a page that isn’t cross-origin isolated says so under +', async ({ page 
 });
 
 // pages.full.spec.ts checks that no page makes a third-party request on load.
-for (const lesson of ['quorum', 'stacked']) {
+for (const lesson of sampled(['quorum', 'stacked'], { ci: 1 })) {
   test(`${lesson} contacts no other origin until the reader agrees to it`, async ({
     baseURL,
     double,

@@ -6,7 +6,8 @@ import { sampled } from '../../sampling.ts';
 import { ContainerPage, test } from './container-page.ts';
 
 // tests/host/webcontainer/webcontainer.full.test.ts covers the other labs in Node.
-for (const words of [quorum, ...sampled([stacked])]) {
+// In CI, reader-code.full.spec.ts moves a lab into a container and back.
+for (const words of sampled([quorum, stacked])) {
   // A move in either direction only succeeds if both labs have the same trace. See move.ts.
   test(
     `${words.id}: moves into a container, is solved there, and comes back`,

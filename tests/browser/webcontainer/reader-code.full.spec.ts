@@ -1,5 +1,6 @@
 // Tests a chapter that offers a WebContainer, and how the reader's files are copied in and out.
 import { expect, type Page } from '@playwright/test';
+import { sampled } from '../../sampling.ts';
 import { ContainerPage, test } from './container-page.ts';
 
 const CHAPTER = '/write-scheduler/';
@@ -53,21 +54,21 @@ test('the reader’s file runs in the shell, and no edit is lost', async ({ doub
   await expect(lab.screen).toContainText(/solutions\/scheduler\.ts.*from the shell.*worker-/s);
 });
 
-test('a page without cross-origin isolation explains why it offers no WebContainer', async ({
-  double,
-  page,
-}) => {
-  await page.route(`**${CHAPTER}`, async (route) => {
-    const response = await route.fetch();
-    const { 'cross-origin-opener-policy': _, ...headers } = response.headers();
-    await route.fulfill({ response, headers });
-  });
-  await page.goto(OFFER);
-  await showOffer(page);
-  await expect(offerOf(page).getByText('isn’t cross-origin isolated')).toBeVisible();
-  await expect(buttonOf(page)).toHaveCount(0);
-  expect(double.running).toEqual([]);
-});
+sampled(test)(
+  'a page without cross-origin isolation explains why it offers no WebContainer',
+  async ({ double, page }) => {
+    await page.route(`**${CHAPTER}`, async (route) => {
+      const response = await route.fetch();
+      const { 'cross-origin-opener-policy': _, ...headers } = response.headers();
+      await route.fulfill({ response, headers });
+    });
+    await page.goto(OFFER);
+    await showOffer(page);
+    await expect(offerOf(page).getByText('isn’t cross-origin isolated')).toBeVisible();
+    await expect(buttonOf(page)).toHaveCount(0);
+    expect(double.running).toEqual([]);
+  },
+);
 
 test('a site that disables WebContainers says so, and hides the menu item', async ({
   double,

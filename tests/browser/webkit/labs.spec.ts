@@ -100,7 +100,7 @@ test.describe('with animations', () => {
   test.use({ isAnimated: true });
 
   // If two labs ran in one worker, both would answer the page and break Pause and Start over.
-  test('the quorum lab can be paused and started over', async ({ window }) => {
+  sampled(test)('the quorum lab can be paused and started over', async ({ window }) => {
     await openLab(window, '/quorum/');
     await expect
       .poll(() => window.count('//*[contains(@class, "q-msg")][@style]'))
