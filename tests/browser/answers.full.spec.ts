@@ -76,51 +76,54 @@ sampled(test)(
   },
 );
 
-test('with Save-Data, the cluster waits for a switch, and runs only in view', async ({ page }) => {
-  const simulator = watchSimulator(page);
-  await page.clock.install();
-  await page.addInitScript(() => {
-    const counts = Object.assign(window, { frames_: 0 });
-    window.Worker = class extends Worker {
-      constructor(...parameters: ConstructorParameters<typeof Worker>) {
-        super(...parameters);
-        this.addEventListener('message', () => counts.frames_++);
-      }
+sampled(test)(
+  'with Save-Data, the cluster waits for a switch, and runs only in view',
+  async ({ page }) => {
+    const simulator = watchSimulator(page);
+    await page.clock.install();
+    await page.addInitScript(() => {
+      const counts = Object.assign(window, { frames_: 0 });
+      window.Worker = class extends Worker {
+        constructor(...parameters: ConstructorParameters<typeof Worker>) {
+          super(...parameters);
+          this.addEventListener('message', () => counts.frames_++);
+        }
+      };
+    });
+    const countFrames = (): Promise<number> => page.evaluate('frames_');
+    await page.setViewportSize(PHONE);
+    const demo = await openDemo(page, 'two-control-plane-nodes', 'two-nodes');
+    await finishMove(demo);
+    await page.waitForLoadState('networkidle');
+    expect(simulator).toEqual([]);
+
+    const power = demo.getByRole('switch', { name: 'Power of cp-1' });
+    await power.focus();
+    await expect.poll(() => page.workers()).toHaveLength(1);
+    await page.keyboard.press('Space');
+    await expect(power).not.toBeChecked();
+    await expect(textOf(demo)).toContainText('API is down', BOOT);
+    await expect(demo).toHaveAttribute('data-moves', 'live');
+
+    await page.locator('.colophon').scrollIntoViewIfNeeded();
+    // A running demo sends several frames a second.
+    const isQuiet = async (): Promise<boolean> => {
+      const before = await countFrames();
+      await page.waitForTimeout(1_500);
+      return (await countFrames()) === before;
     };
-  });
-  const countFrames = (): Promise<number> => page.evaluate('frames_');
-  await page.setViewportSize(PHONE);
-  const demo = await openDemo(page, 'two-control-plane-nodes', 'two-nodes');
-  await finishMove(demo);
-  await page.waitForLoadState('networkidle');
-  expect(simulator).toEqual([]);
+    await expect.poll(isQuiet).toBe(true);
+    await demo.scrollIntoViewIfNeeded();
+    await expect.poll(isQuiet).toBe(false);
+    await toolOf(demo, 'Pause').click();
+    await expect.poll(isQuiet).toBe(true);
 
-  const power = demo.getByRole('switch', { name: 'Power of cp-1' });
-  await power.focus();
-  await expect.poll(() => page.workers()).toHaveLength(1);
-  await page.keyboard.press('Space');
-  await expect(power).not.toBeChecked();
-  await expect(textOf(demo)).toContainText('API is down', BOOT);
-  await expect(demo).toHaveAttribute('data-moves', 'live');
-
-  await page.locator('.colophon').scrollIntoViewIfNeeded();
-  // A running demo sends several frames a second.
-  const isQuiet = async (): Promise<boolean> => {
-    const before = await countFrames();
-    await page.waitForTimeout(1_500);
-    return (await countFrames()) === before;
-  };
-  await expect.poll(isQuiet).toBe(true);
-  await demo.scrollIntoViewIfNeeded();
-  await expect.poll(isQuiet).toBe(false);
-  await toolOf(demo, 'Pause').click();
-  await expect.poll(isQuiet).toBe(true);
-
-  await actionOf(demo).click();
-  await expect(demo).toHaveAttribute('data-moves', '0');
-  await expect(power).toBeChecked();
-  await expectZoomedText(page);
-});
+    await actionOf(demo).click();
+    await expect(demo).toHaveAttribute('data-moves', '0');
+    await expect(power).toBeChecked();
+    await expectZoomedText(page);
+  },
+);
 
 test.describe('without Save-Data', () => {
   test.use({ canPrefetch: true });

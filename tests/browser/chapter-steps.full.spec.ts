@@ -125,31 +125,34 @@ sampled(test)(
   },
 );
 
-test('the lab gives away neither the culprit of Your turn nor a prediction', async ({ page }) => {
-  const lab = new LabPage(page);
-  await lab.open('/overload/#your-turn');
-  await lab.terminal('workstation').focus();
-  await lab.run('kubectl apply -f addons.yaml > /dev/null; sleep 1');
-  await expect(lab.stage).toContainText('Run a kubectl command');
-  await lab.run('kubectl create deployment shop --image=nginx');
-  const lines = new Set<string>();
-  const readLines = async (): Promise<string> =>
-    [...lines.add((await lab.lab.locator('.q-notes').textContent())!)].join('\n');
-  await expect.poll(readLines, { intervals: [100] }).toMatch(/The API is|API requests/);
-  expect(await readLines()).not.toContain('pod-reporter');
+sampled(test)(
+  'the lab gives away neither the culprit of Your turn nor a prediction',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    await lab.open('/overload/#your-turn');
+    await lab.terminal('workstation').focus();
+    await lab.run('kubectl apply -f addons.yaml > /dev/null; sleep 1');
+    await expect(lab.stage).toContainText('Run a kubectl command');
+    await lab.run('kubectl create deployment shop --image=nginx');
+    const lines = new Set<string>();
+    const readLines = async (): Promise<string> =>
+      [...lines.add((await lab.lab.locator('.q-notes').textContent())!)].join('\n');
+    await expect.poll(readLines, { intervals: [100] }).toMatch(/The API is|API requests/);
+    expect(await readLines()).not.toContain('pod-reporter');
 
-  await (await lab.openStepMenu()).nth(2).click();
-  const [chart, notes] = [lab.stage.locator('.q-apiserver'), lab.lab.locator('.q-notes')];
-  await expect(chart).toHaveCSS('visibility', 'hidden');
-  await expect(notes).toHaveCSS('visibility', 'hidden');
-  await shown(page).getByRole('radio', { name: 'liveness probe' }).check();
-  await expect(chart).toBeVisible();
-  // Inside has a sentence and a time scale of its own.
-  await expect(lab.handle).toBeHidden();
-  await lab.lab.getByRole('tab', { name: 'Architecture' }).click();
-  await expect(lab.handle).toBeVisible();
-  await expect(notes).toHaveCSS('visibility', 'visible');
-});
+    await (await lab.openStepMenu()).nth(2).click();
+    const [chart, notes] = [lab.stage.locator('.q-apiserver'), lab.lab.locator('.q-notes')];
+    await expect(chart).toHaveCSS('visibility', 'hidden');
+    await expect(notes).toHaveCSS('visibility', 'hidden');
+    await shown(page).getByRole('radio', { name: 'liveness probe' }).check();
+    await expect(chart).toBeVisible();
+    // Inside has a sentence and a time scale of its own.
+    await expect(lab.handle).toBeHidden();
+    await lab.lab.getByRole('tab', { name: 'Architecture' }).click();
+    await expect(lab.handle).toBeVisible();
+    await expect(notes).toHaveCSS('visibility', 'visible');
+  },
+);
 
 test('a link into a tangent opens its fold', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -165,22 +168,25 @@ test('a link into a tangent opens its fold', async ({ page }) => {
   }
 });
 
-test('a phone’s lab leads back to a prediction that the reader hasn’t made', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/essentials/high-availability/');
-  const open = page.getByRole('link', { name: 'Open the lab' });
-  const card = page.getByRole('region', { name: 'Current task' });
-  const predict = card.getByRole('button', { name: 'Predict first' });
-  await open.click();
-  await predict.click({ timeout: 30_000 });
-  const option = shown(page).locator('.predict input').first();
-  await expect(option).toBeFocused();
-  await expect(option).toBeInViewport();
-  await option.check();
-  await open.click();
-  await expect(card).toBeVisible();
-  await expect(predict).toBeHidden();
-});
+sampled(test)(
+  'a phone’s lab leads back to a prediction that the reader hasn’t made',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/essentials/high-availability/');
+    const open = page.getByRole('link', { name: 'Open the lab' });
+    const card = page.getByRole('region', { name: 'Current task' });
+    const predict = card.getByRole('button', { name: 'Predict first' });
+    await open.click();
+    await predict.click({ timeout: 30_000 });
+    const option = shown(page).locator('.predict input').first();
+    await expect(option).toBeFocused();
+    await expect(option).toBeInViewport();
+    await option.check();
+    await open.click();
+    await expect(card).toBeVisible();
+    await expect(predict).toBeHidden();
+  },
+);
 
 test('an explanation that’s taller than its pane shows that it goes on', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });

@@ -4,6 +4,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { words } from '../../labs/lessons/quorum/steps.ts';
 import { isolation } from '../../scripts/build/isolation.mjs';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 
 /** A parent page that collects all messages, like a wiki that tracks lab completion. */
@@ -40,7 +41,7 @@ test.afterAll(() => {
   server.close();
 });
 
-for (const kind of ['isolated', 'plain']) {
+for (const kind of sampled(['isolated', 'plain'], { ci: ['plain'] })) {
   test(`a lab runs embedded in another site: ${kind}`, async ({ page, baseURL }) => {
     const { port } = server.address() as AddressInfo;
     await page.goto(`http://127.0.0.1:${port}/${kind}`);
@@ -76,12 +77,15 @@ for (const kind of ['isolated', 'plain']) {
 
 const allSteps = words.steps.map(({ id }) => id);
 
-for (const [reader, done, address] of [
+const readers = [
   ['has finished', allSteps, '/quorum/?embed=lab'],
   ['is halfway', allSteps.slice(0, 4), '/quorum/?embed=lab#quiz'],
   ['has finished', allSteps, '/quorum/?embed=chapter'],
   ['is new', [], '/quorum/?embed=chapter#summary'],
-] as const) {
+] as const;
+
+// In CI, upgrade-wiki.full.spec.ts checks what an embed reports about a returning reader.
+for (const [reader, done, address] of sampled(readers, { deep: 2 })) {
   test(`${address} reports the progress of a reader who ${reader}`, async ({ page }) => {
     await page.addInitScript((steps) => {
       localStorage.setItem('quorate:progress:1:quorum', JSON.stringify(steps));
@@ -104,7 +108,7 @@ for (const [reader, done, address] of [
   });
 }
 
-test('a narrow embedded chapter returns from its lab to its text', async ({ page }) => {
+sampled(test)('a narrow embedded chapter returns from its lab to its text', async ({ page }) => {
   const { port } = server.address() as AddressInfo;
   await page.goto(`http://127.0.0.1:${port}/narrow`);
   const frame = page.frameLocator('iframe');

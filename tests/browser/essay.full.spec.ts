@@ -45,37 +45,39 @@ test.describe('with motion', () => {
     expect(simulator).toEqual([]);
   });
 
-  test('a figure stops out of view, and Pause and slow motion affect every figure', async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 1400, height: 2_000 });
-    await page.goto('/start/#demo-single-control-plane');
-    const first = page.locator('#demo-single-control-plane');
-    const second = page.locator('#demo-load-balancer');
-    const expectBoth = async (state: string): Promise<void> => {
-      for (const one of [first, second]) await expect.poll(() => listStates(one)).toEqual([state]);
-    };
-    await expectBoth('running');
-    await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();
-    await expectBoth('paused');
-    await first.evaluate((one) => one.scrollIntoView({ behavior: 'instant' }));
-    await expectBoth('running');
+  sampled(test)(
+    'a figure stops out of view, and Pause and slow motion affect every figure',
+    async ({ page }) => {
+      await page.setViewportSize({ width: 1400, height: 2_000 });
+      await page.goto('/start/#demo-single-control-plane');
+      const first = page.locator('#demo-single-control-plane');
+      const second = page.locator('#demo-load-balancer');
+      const expectBoth = async (state: string): Promise<void> => {
+        for (const one of [first, second])
+          await expect.poll(() => listStates(one)).toEqual([state]);
+      };
+      await expectBoth('running');
+      await page.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded();
+      await expectBoth('paused');
+      await first.evaluate((one) => one.scrollIntoView({ behavior: 'instant' }));
+      await expectBoth('running');
 
-    await toolOf(first, 'Pause').click();
-    await expect(second).toBeInViewport();
-    await expectBoth('paused');
-    await toolOf(second, 'Play').click();
-    await expectBoth('running');
+      await toolOf(first, 'Pause').click();
+      await expect(second).toBeInViewport();
+      await expectBoth('paused');
+      await toolOf(second, 'Play').click();
+      await expectBoth('running');
 
-    const listRates = (): Promise<number[]> =>
-      dotsOf(second).evaluateAll((dots) => [
-        ...new Set(dots.flatMap((dot) => dot.getAnimations().map((one) => one.playbackRate))),
-      ]);
-    await chooseFromMenu(first, 'Slow motion');
-    await expect.poll(listRates).toEqual([0.25]);
-    await chooseFromMenu(second, 'Normal speed');
-    await expect.poll(listRates).toEqual([1]);
-  });
+      const listRates = (): Promise<number[]> =>
+        dotsOf(second).evaluateAll((dots) => [
+          ...new Set(dots.flatMap((dot) => dot.getAnimations().map((one) => one.playbackRate))),
+        ]);
+      await chooseFromMenu(first, 'Slow motion');
+      await expect.poll(listRates).toEqual([0.25]);
+      await chooseFromMenu(second, 'Normal speed');
+      await expect.poll(listRates).toEqual([1]);
+    },
+  );
 });
 
 /** Runs in the page. */
@@ -89,32 +91,35 @@ async function doesAnyMove(dots: Element[]): Promise<boolean> {
 test.describe('on a phone that doesn’t save data', () => {
   test.use({ viewport: PHONE, hasTouch: true, canPrefetch: true });
 
-  test('every figure fits, and plays by its button without the simulator', async ({ page }) => {
-    const simulator = watchSimulator(page);
-    await page.clock.install();
-    await page.goto('/start/');
-    const figures = await page.locator('[data-demo]').all();
-    expect(figures.length).toBeGreaterThan(0);
-    const flaws: string[] = [];
-    for (const figure of figures) {
-      const id = (await figure.getAttribute('data-demo'))!;
-      const recording = await page.request.get((await figure.getAttribute('data-recording'))!);
-      const { experiment } = (await recording.json()) as FigureRecording;
-      await figure.scrollIntoViewIfNeeded();
-      flaws.push(...(await findPhoneFlaws(figure)));
-      let isGoalMet = false;
-      for (let moves = 1; moves <= experiment.length; moves++) {
-        await actionOf(figure).tap();
-        await expect(figure, id).toHaveAttribute('data-moves', `${moves}`);
-        await finishMove(figure);
-        isGoalMet ||= (await figure.getAttribute('data-done')) !== null;
+  sampled(test)(
+    'every figure fits, and plays by its button without the simulator',
+    async ({ page }) => {
+      const simulator = watchSimulator(page);
+      await page.clock.install();
+      await page.goto('/start/');
+      const figures = await page.locator('[data-demo]').all();
+      expect(figures.length).toBeGreaterThan(0);
+      const flaws: string[] = [];
+      for (const figure of figures) {
+        const id = (await figure.getAttribute('data-demo'))!;
+        const recording = await page.request.get((await figure.getAttribute('data-recording'))!);
+        const { experiment } = (await recording.json()) as FigureRecording;
+        await figure.scrollIntoViewIfNeeded();
         flaws.push(...(await findPhoneFlaws(figure)));
+        let isGoalMet = false;
+        for (let moves = 1; moves <= experiment.length; moves++) {
+          await actionOf(figure).tap();
+          await expect(figure, id).toHaveAttribute('data-moves', `${moves}`);
+          await finishMove(figure);
+          isGoalMet ||= (await figure.getAttribute('data-done')) !== null;
+          flaws.push(...(await findPhoneFlaws(figure)));
+        }
+        expect(isGoalMet, `the goal of ${id}`).toBe(true);
       }
-      expect(isGoalMet, `the goal of ${id}`).toBe(true);
-    }
-    expect(simulator).toEqual([]);
-    expect([...new Set(flaws)]).toEqual([]);
-  });
+      expect(simulator).toEqual([]);
+      expect([...new Set(flaws)]).toEqual([]);
+    },
+  );
 });
 
 test('the summary’s cells have room and a label on a narrow phone', async ({ page }) => {
@@ -156,25 +161,28 @@ test('one button fails both topologies within a phone’s screen, as a still', a
   await expect(textOf(figure)).toContainText('Everything works');
 });
 
-test('either topology can be embedded by itself, with its own sentence', async ({ page }) => {
-  await page.clock.install();
-  for (const [half, name, result] of [
-    ['stacked', /^Stacked/, 'API is down'],
-    ['external', /^External/, 'API still works'],
-  ] as const) {
-    await page.goto(`/start/?embed=demo-${half}-loses-two`);
-    const shown = page.locator('[data-demo]:visible');
-    await expect(shown.getByRole('img')).toHaveCount(1);
-    await expect(shown.getByRole('img')).toHaveAccessibleName(name);
-    await expect(page.locator(':is(h1, h2, h3, table):visible')).toHaveCount(0);
-    const { width, x, y } = (await shown.boundingBox())!;
-    expect([x, y]).toEqual([0, 0]);
-    expect(width).toBe(await page.evaluate(() => document.documentElement.clientWidth));
-    await actionOf(shown).click();
-    await finishMove(shown);
-    await expect(textOf(shown)).toContainText(result);
-  }
-});
+sampled(test)(
+  'either topology can be embedded by itself, with its own sentence',
+  async ({ page }) => {
+    await page.clock.install();
+    for (const [half, name, result] of [
+      ['stacked', /^Stacked/, 'API is down'],
+      ['external', /^External/, 'API still works'],
+    ] as const) {
+      await page.goto(`/start/?embed=demo-${half}-loses-two`);
+      const shown = page.locator('[data-demo]:visible');
+      await expect(shown.getByRole('img')).toHaveCount(1);
+      await expect(shown.getByRole('img')).toHaveAccessibleName(name);
+      await expect(page.locator(':is(h1, h2, h3, table):visible')).toHaveCount(0);
+      const { width, x, y } = (await shown.boundingBox())!;
+      expect([x, y]).toEqual([0, 0]);
+      expect(width).toBe(await page.evaluate(() => document.documentElement.clientWidth));
+      await actionOf(shown).click();
+      await finishMove(shown);
+      await expect(textOf(shown)).toContainText(result);
+    }
+  },
+);
 
 test('a figure whose recording doesn’t arrive shows its result', async ({ page }) => {
   await page.route('**/figure-recordings/*', (route) => route.fulfill({ status: 502 }));

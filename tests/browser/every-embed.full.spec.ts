@@ -41,13 +41,7 @@ const demos = pages.flatMap(({ address, html }) =>
 
 const labs = pages
   .filter(({ address, ids }) => ids.has('lab') && !WITHOUT_A_LAB.includes(address))
-  .flatMap(({ address }) =>
-    ['lab', 'chapter'].map((embed) => ({
-      address,
-      embed,
-      traits: [embed, layoutOf(address)],
-    })),
-  );
+  .flatMap(({ address }) => ['lab', 'chapter'].map((embed) => ({ address, embed })));
 
 /** Any text that's drawn outside an element. */
 function listTextOutside(page: Page, selector: string): Promise<string[]> {
@@ -96,7 +90,15 @@ test('an embed of a demo that has left its page still shows that demo', async ({
   await expect(actionOf(page.locator('#demo-reconcile'))).toBeInViewport();
 });
 
-for (const { address, embed } of choose(labs, 10)) {
+// In CI, upgrade-wiki.full.spec.ts embeds a chapter, an incident and a playground.
+const firstRehearsal = labs.find(({ address }) => address.startsWith('/rehearse/'));
+const chosenLabs = sampled(labs, {
+  ci: (lab) => lab === firstRehearsal,
+  deep: 12,
+  name: ({ address }) => address,
+});
+
+for (const { address, embed } of chosenLabs) {
   test(`${address}?embed=${embed} shows a working terminal`, async ({ page }) => {
     await page.goto(`${address}?embed=${embed}`);
     const terminal = page.locator('#lab .xterm-rows:visible').first();

@@ -75,12 +75,14 @@ async function drop(page: Page, files: RegExp): Promise<() => Promise<void>> {
   return () => page.unroute(files);
 }
 
-for (const [part, files, address] of [
+const downloads = [
   ['recording', /figure-recordings/, '/?embed=demo-front-page'],
   ['player', /open-demos\./, '/?embed=demo-front-page'],
   ['player’s import', /\/Strips\..*js/, '/?embed=demo-front-page'],
   ['drawing of steps', /StepDrawing\./, '/answers/etcd-split-brain/?embed=demo-raft-write'],
-] as const) {
+] as const;
+
+for (const [part, files, address] of sampled(downloads, { ci: 2 })) {
   test(`a figure whose ${part} fails to download says so, and tries again`, async ({ page }) => {
     const restore = await drop(page, files);
     await page.goto(address);
@@ -106,7 +108,7 @@ for (const [part, files, address] of [
   });
 }
 
-for (const files of sampled([/kubernetes-worker/, /serve-in-worker/], { ci: 1 })) {
+for (const files of sampled([/kubernetes-worker/, /serve-in-worker/], { deep: 1 })) {
   test(`without ${files.source}, the recording plays until a retry succeeds`, async ({ page }) => {
     const restore = await drop(page, files);
     await page.clock.install();

@@ -1,5 +1,6 @@
 // A figure between a press and its result. Each test holds a download back, so none needs timing.
 import type { Locator, Page } from '@playwright/test';
+import { sampled } from '../sampling.ts';
 import { actionOf, BOOT, PHONE, textOf } from './demo-page.ts';
 import { expect, test } from './fixtures.ts';
 
@@ -26,31 +27,34 @@ async function expectOnly(demo: Locator, power: string[]): Promise<void> {
   await expect(demo.locator('.q-host-power > *').visible()).toHaveText(power);
 }
 
-test('presses show what’s certain, before the player and before the cluster', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  const releasePlayer = await hold(page, PLAYER);
-  const releaseEngine = await hold(page, ENGINE);
-  await page.goto('/answers/two-control-plane-nodes/#demo-two-nodes');
-  const demo = page.locator('#demo-two-nodes');
-  await switchOf(demo, 'cp-1').click();
-  await expectOnly(demo, ['powered off']);
-  await expect(demo.locator('.is-card > .is-title').visible()).toHaveText(['cp-1', 'cp-2']);
+sampled(test)(
+  'presses show what’s certain, before the player and before the cluster',
+  async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    const releasePlayer = await hold(page, PLAYER);
+    const releaseEngine = await hold(page, ENGINE);
+    await page.goto('/answers/two-control-plane-nodes/#demo-two-nodes');
+    const demo = page.locator('#demo-two-nodes');
+    await switchOf(demo, 'cp-1').click();
+    await expectOnly(demo, ['powered off']);
+    await expect(demo.locator('.is-card > .is-title').visible()).toHaveText(['cp-1', 'cp-2']);
 
-  releasePlayer();
-  await expect(demo).toHaveAttribute('data-moves', 'live');
-  await expect(switchOf(demo, 'cp-1')).not.toBeChecked();
-  await expectOnly(demo, ['powered off']);
-  await expect(page.locator('.q-announcer')).toContainText('catching up');
-  await switchOf(demo, 'cp-2').click();
-  await switchOf(demo, 'cp-1').click();
-  await expectOnly(demo, ['powering on', 'powered off']);
+    releasePlayer();
+    await expect(demo).toHaveAttribute('data-moves', 'live');
+    await expect(switchOf(demo, 'cp-1')).not.toBeChecked();
+    await expectOnly(demo, ['powered off']);
+    await expect(page.locator('.q-announcer')).toContainText('catching up');
+    await switchOf(demo, 'cp-2').click();
+    await switchOf(demo, 'cp-1').click();
+    await expectOnly(demo, ['powering on', 'powered off']);
 
-  releaseEngine();
-  await expect(demo.getByRole('img')).toHaveAccessibleName(/cp-2 is powered off/, BOOT);
-  await expect(demo.locator('.q-host-power').visible()).toHaveCount(0);
-  await expect(switchOf(demo, 'cp-1')).toBeChecked();
-  await expect(page.locator('.q-announcer')).toContainText('API is down');
-});
+    releaseEngine();
+    await expect(demo.getByRole('img')).toHaveAccessibleName(/cp-2 is powered off/, BOOT);
+    await expect(demo.locator('.q-host-power').visible()).toHaveCount(0);
+    await expect(switchOf(demo, 'cp-1')).toBeChecked();
+    await expect(page.locator('.q-announcer')).toContainText('API is down');
+  },
+);
 
 test('starting again doesn’t wait for the cluster', async ({ page }) => {
   await hold(page, ENGINE);

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
@@ -37,7 +38,7 @@ test('edits, drops and downloads files over ssh, and keeps them on reload', asyn
   await expect(lab.screen).toBeVisible();
 });
 
-test('pastes with Ctrl+V at a prompt and into vi', async ({ page, context }) => {
+sampled(test)('pastes with Ctrl+V at a prompt and into vi', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const paste = async (text: string): Promise<void> => {
     await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);

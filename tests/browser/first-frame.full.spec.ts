@@ -142,14 +142,17 @@ sampled(test)(
   },
 );
 
-test('a link to a step shows that step’s cluster while the lab prepares', async ({ page }) => {
-  const releaseWorker = await hold(page, WORKER);
-  await page.goto('/quorum/#step-two-down', { waitUntil: 'commit' });
-  await expect(drawing(page, 'step')).toContainText('2 of 3', { timeout: 30_000 });
-  releaseWorker();
-  await expect(page.locator('.q-stand-in')).toHaveCount(0, { timeout: 60_000 });
-  await expect(new LabPage(page).picture).toContainText('2 of 3');
-});
+sampled(test)(
+  'a link to a step shows that step’s cluster while the lab prepares',
+  async ({ page }) => {
+    const releaseWorker = await hold(page, WORKER);
+    await page.goto('/quorum/#step-two-down', { waitUntil: 'commit' });
+    await expect(drawing(page, 'step')).toContainText('2 of 3', { timeout: 30_000 });
+    releaseWorker();
+    await expect(page.locator('.q-stand-in')).toHaveCount(0, { timeout: 60_000 });
+    await expect(new LabPage(page).picture).toContainText('2 of 3');
+  },
+);
 
 test('a phone’s sheet opens on the first frame', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -160,7 +163,7 @@ test('a phone’s sheet opens on the first frame', async ({ page }) => {
   await expect(drawing(page, 'start')).toContainText('cp-3');
 });
 
-test(
+sampled(test)(
   'a reopened lab shows its last screen until it has caught up',
   { tag: sampled(['@firefox']) },
   async ({ page }) => {

@@ -90,15 +90,18 @@ test.describe('before the scripts load', () => {
   );
 });
 
-test('a Markdown lab keeps Next and typing until its file has been read', async ({ page }) => {
-  const release = await openEarly(page, '/rehearse/restore-etcd/');
-  const lab = new LabPage(page);
-  await lab.turn('Next');
-  await page.keyboard.type('echo is$((6*7))\n');
-  release();
-  await expect(lab.screen).toContainText('is42', { timeout: 60_000 });
-  await expect(lab.foot).toContainText('2 of');
-});
+sampled(test)(
+  'a Markdown lab keeps Next and typing until its file has been read',
+  async ({ page }) => {
+    const release = await openEarly(page, '/rehearse/restore-etcd/');
+    const lab = new LabPage(page);
+    await lab.turn('Next');
+    await page.keyboard.type('echo is$((6*7))\n');
+    release();
+    await expect(lab.screen).toContainText('is42', { timeout: 60_000 });
+    await expect(lab.foot).toContainText('2 of');
+  },
+);
 
 sampled(test)(
   'an incident runs the command in its text, unless Ctrl-C cancels it',
@@ -140,28 +143,33 @@ test('Ctrl-C cancels a Run that waits for the lab’s code', async ({ page }) =>
   await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
 });
 
-test('Ctrl-C cancels a Run that was clicked before the page’s last script', async ({ page }) => {
-  await stallLabs(page);
-  const download = Promise.withResolvers<void>();
-  await page.route('**/last.js', async (route) => {
-    await download.promise;
-    await route.fulfill({ contentType: 'text/javascript', body: '' });
-  });
-  await page.route('**/incidents/kubectl-down/', async (route) => {
-    const response = await route.fetch();
-    const body = `${await response.text()}<script type="module" src="/last.js"></script>`;
-    await route.fulfill({ response, body });
-  });
-  await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
-  const run = page.getByRole('button', { name: /^Run curl/ });
-  await run.click();
-  await page.keyboard.press('Control+c');
-  download.resolve();
-  await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
-  await expect(page.locator('.q-input-note')).toHaveCount(0);
-  await run.click();
-  await expect(page.locator('.q-input-note')).toContainText('will be typed when the lab is ready');
-});
+sampled(test)(
+  'Ctrl-C cancels a Run that was clicked before the page’s last script',
+  async ({ page }) => {
+    await stallLabs(page);
+    const download = Promise.withResolvers<void>();
+    await page.route('**/last.js', async (route) => {
+      await download.promise;
+      await route.fulfill({ contentType: 'text/javascript', body: '' });
+    });
+    await page.route('**/incidents/kubectl-down/', async (route) => {
+      const response = await route.fetch();
+      const body = `${await response.text()}<script type="module" src="/last.js"></script>`;
+      await route.fulfill({ response, body });
+    });
+    await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
+    const run = page.getByRole('button', { name: /^Run curl/ });
+    await run.click();
+    await page.keyboard.press('Control+c');
+    download.resolve();
+    await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
+    await expect(page.locator('.q-input-note')).toHaveCount(0);
+    await run.click();
+    await expect(page.locator('.q-input-note')).toContainText(
+      'will be typed when the lab is ready',
+    );
+  },
+);
 
 sampled(test)('Ctrl-C cancels Run all while the lab starts', async ({ page }) => {
   await page.route('**/kubernetes-worker-*.js', () => undefined);
@@ -216,36 +224,39 @@ test('names the server’s error when a script’s own import fails', async ({ p
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a double tap acts once, except in the key row, and Start over lasts', async ({ page }) => {
-    const lab = new LabPage(page);
-    const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
-    await page.goto(chapter);
-    await doubleTap(button('Next'));
-    await expect(lab.foot).toContainText('2 of 12');
-    await doubleTap(button('Back'));
-    await doubleTap(page.locator('.q-frame-open'));
-    await lab.expectPrompt();
-    await doubleTap(button('Hint'));
-    await expect(button('Hint')).toHaveAttribute('aria-expanded', 'true');
-    await doubleTap(button('Run'));
-    await expect(lab.screen).toContainText('IS LEADER');
-    await lab.expectPrompt();
-    await lab.terminal('workstation').focus();
-    await doubleTap(button('Hyphen'));
-    await lab.expectLastLine(/# --$/);
-    expect((await lab.screen.textContent())!.match(/#\setcdctl/g)).toHaveLength(1);
+  sampled(test)(
+    'a double tap acts once, except in the key row, and Start over lasts',
+    async ({ page }) => {
+      const lab = new LabPage(page);
+      const button = (name: string): Locator => page.getByRole('button', { name, exact: true });
+      await page.goto(chapter);
+      await doubleTap(button('Next'));
+      await expect(lab.foot).toContainText('2 of 12');
+      await doubleTap(button('Back'));
+      await doubleTap(page.locator('.q-frame-open'));
+      await lab.expectPrompt();
+      await doubleTap(button('Hint'));
+      await expect(button('Hint')).toHaveAttribute('aria-expanded', 'true');
+      await doubleTap(button('Run'));
+      await expect(lab.screen).toContainText('IS LEADER');
+      await lab.expectPrompt();
+      await lab.terminal('workstation').focus();
+      await doubleTap(button('Hyphen'));
+      await lab.expectLastLine(/# --$/);
+      expect((await lab.screen.textContent())!.match(/#\setcdctl/g)).toHaveLength(1);
 
-    const ticks = page.locator('.q-checklist .is-done, .q-frame-bar [data-done]');
-    await expect(ticks).not.toHaveCount(0);
-    await lab.openMore();
-    await doubleTap(lab.lab.getByRole('button', { name: /^Start over/ }));
-    await doubleTap(page.getByRole('dialog').getByRole('button', { name: 'Start over' }));
-    await doubleTap(lab.lab.getByRole('button', { name: 'Back to the text' }));
-    await expect(lab.foot).toBeVisible();
-    await page.reload();
-    await expect(lab.foot).toContainText('1 of 12');
-    await expect(ticks).toHaveCount(0);
-  });
+      const ticks = page.locator('.q-checklist .is-done, .q-frame-bar [data-done]');
+      await expect(ticks).not.toHaveCount(0);
+      await lab.openMore();
+      await doubleTap(lab.lab.getByRole('button', { name: /^Start over/ }));
+      await doubleTap(page.getByRole('dialog').getByRole('button', { name: 'Start over' }));
+      await doubleTap(lab.lab.getByRole('button', { name: 'Back to the text' }));
+      await expect(lab.foot).toBeVisible();
+      await page.reload();
+      await expect(lab.foot).toContainText('1 of 12');
+      await expect(ticks).toHaveCount(0);
+    },
+  );
 
   sampled(test)(
     'a closed lab’s checklist loses the ticks that another tab reopens',

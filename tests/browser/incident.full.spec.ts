@@ -131,55 +131,58 @@ test('a resolved incident links to its debrief, and keeps the open attempt', asy
   await expect(page).toHaveURL(openAttempt);
 });
 
-test('an embedded incident is playable at phone width and reports its result', async ({
-  page,
-  baseURL,
-}) => {
-  const frame = await embed(page, `${baseURL}${ADDRESS}&embed=lab`);
-  const button = (name: string) => frame.getByRole('button', { name, exact: true });
-  await expect(frame.getByRole('region', { name: 'Ticket' })).toContainText('patched', SLOW);
-  await button('Check my fix').click(SLOW);
-  await expect(frame.locator('.q-verdict')).toContainText('Not fixed yet.', SLOW);
-  await button('Hint').click();
-  await expect(frame.getByRole('region', { name: 'Ticket' })).toContainText('systemctl enable');
-  await button('Show the solution').click();
-  await button('Show it').click();
-  await expect(frame.locator('.q-narration')).toContainText('its kubelet is stopped');
-  await button(`Run ${FIX}`).click();
-  await button('Check my fix').click();
-  await button('Read the debrief').click(SLOW);
-  await expect(frame.getByRole('heading', { name: 'Debrief' })).toBeInViewport();
-  const cluster = frame.locator('.q-debrief-strips').getByRole('img');
-  await dragHandle(frame.getByRole('slider'), 0);
-  await expect(cluster).toHaveAccessibleName(/kubelet on worker-\d: stopped/);
-  await expect(cluster).toBeInViewport();
-  await button('Back to now').click();
-  await expect(cluster).not.toHaveAccessibleName(/stopped/);
-  const message = (state: string, isSolutionShown: boolean) => ({
-    type: 'quorate:incident',
-    incident: 'node-not-ready',
-    attempt: ATTEMPT,
-    state,
-    hints: state === 'passed' ? 1 : 0,
-    isSolutionShown,
-    seconds: expect.any(Number),
-  });
-  expect(await page.evaluate('messages')).toEqual([
-    message('started', false),
-    message('failed', false),
-    message('passed', true),
-  ]);
+sampled(test)(
+  'an embedded incident is playable at phone width and reports its result',
+  async ({ page, baseURL }) => {
+    const frame = await embed(page, `${baseURL}${ADDRESS}&embed=lab`);
+    const button = (name: string) => frame.getByRole('button', { name, exact: true });
+    await expect(frame.getByRole('region', { name: 'Ticket' })).toContainText('patched', SLOW);
+    await button('Check my fix').click(SLOW);
+    await expect(frame.locator('.q-verdict')).toContainText('Not fixed yet.', SLOW);
+    await button('Hint').click();
+    await expect(frame.getByRole('region', { name: 'Ticket' })).toContainText('systemctl enable');
+    await button('Show the solution').click();
+    await button('Show it').click();
+    await expect(frame.locator('.q-narration')).toContainText('its kubelet is stopped');
+    await button(`Run ${FIX}`).click();
+    await button('Check my fix').click();
+    await button('Read the debrief').click(SLOW);
+    await expect(frame.getByRole('heading', { name: 'Debrief' })).toBeInViewport();
+    const cluster = frame.locator('.q-debrief-strips').getByRole('img');
+    await dragHandle(frame.getByRole('slider'), 0);
+    await expect(cluster).toHaveAccessibleName(/kubelet on worker-\d: stopped/);
+    await expect(cluster).toBeInViewport();
+    await button('Back to now').click();
+    await expect(cluster).not.toHaveAccessibleName(/stopped/);
+    const message = (state: string, isSolutionShown: boolean) => ({
+      type: 'quorate:incident',
+      incident: 'node-not-ready',
+      attempt: ATTEMPT,
+      state,
+      hints: state === 'passed' ? 1 : 0,
+      isSolutionShown,
+      seconds: expect.any(Number),
+    });
+    expect(await page.evaluate('messages')).toEqual([
+      message('started', false),
+      message('failed', false),
+      message('passed', true),
+    ]);
 
-  // A narrow chapter leaves its lab closed.
-  await page.evaluate('messages.length = 0');
-  await page.locator('iframe').evaluate((element: HTMLIFrameElement) => {
-    element.src = element.src.replace('embed=lab', 'embed=chapter');
-  });
-  await expect
-    .poll(() => page.evaluate('messages'))
-    .toEqual([{ ...message('started', true), hints: expect.any(Number) }, message('passed', true)]);
-  await expect(frame.locator('[data-lab]')).toHaveAttribute('data-lab', 'closed');
-});
+    // A narrow chapter leaves its lab closed.
+    await page.evaluate('messages.length = 0');
+    await page.locator('iframe').evaluate((element: HTMLIFrameElement) => {
+      element.src = element.src.replace('embed=lab', 'embed=chapter');
+    });
+    await expect
+      .poll(() => page.evaluate('messages'))
+      .toEqual([
+        { ...message('started', true), hints: expect.any(Number) },
+        message('passed', true),
+      ]);
+    await expect(frame.locator('[data-lab]')).toHaveAttribute('data-lab', 'closed');
+  },
+);
 
 sampled(test)(
   'the Page me button respects the filters, and a bad link offers a new attempt',

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { readLink, readMark } from '../../src/lab/session/records/lab-link.ts';
 import type { Sample } from '../host/records/sample-files.ts';
+import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { CREDENTIAL_FILES } from './credentials.ts';
 import { expect, test } from './fixtures.ts';
@@ -172,29 +173,32 @@ test('erased text is scrubbed, and the rest can be left out', async ({ context, 
   expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain('hunter2');
 });
 
-test('a link’s failures are shown under its button, and only while they hold', async ({ page }) => {
-  const lab = new LabPage(page);
-  const copy = lab.lab.getByRole('button', { name: /^Copy a link/ });
-  await lab.open();
-  await lab.solve();
-  await lab.expectDone(1);
-  await lab.openMore();
-  await copy.click();
-  await expect(copy.locator('+ p')).toContainText('Your browser blocked clipboard access');
-  await page.keyboard.press('Escape');
+sampled(test)(
+  'a link’s failures are shown under its button, and only while they hold',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const copy = lab.lab.getByRole('button', { name: /^Copy a link/ });
+    await lab.open();
+    await lab.solve();
+    await lab.expectDone(1);
+    await lab.openMore();
+    await copy.click();
+    await expect(copy.locator('+ p')).toContainText('Your browser blocked clipboard access');
+    await page.keyboard.press('Escape');
 
-  await lab.terminal('workstation').focus();
-  await lab.run('echo my own command');
-  await page.route('**/ReviewDialog.*', (route) => route.fulfill({ status: 503 }));
-  await lab.openMore();
-  await copy.click();
-  await expect(page.locator('.q-load-notice')).toContainText('The preview of what you share');
-  await expect(lab.lab.locator('.q-copied')).toBeHidden();
-  await page.unroute('**/ReviewDialog.*');
-  await copy.click();
-  await expect(reviewOf(page)).toContainText('echo my own command');
-  await expect(page.locator('.q-load-notice')).toBeHidden();
-});
+    await lab.terminal('workstation').focus();
+    await lab.run('echo my own command');
+    await page.route('**/ReviewDialog.*', (route) => route.fulfill({ status: 503 }));
+    await lab.openMore();
+    await copy.click();
+    await expect(page.locator('.q-load-notice')).toContainText('The preview of what you share');
+    await expect(lab.lab.locator('.q-copied')).toBeHidden();
+    await page.unroute('**/ReviewDialog.*');
+    await copy.click();
+    await expect(reviewOf(page)).toContainText('echo my own command');
+    await expect(page.locator('.q-load-notice')).toBeHidden();
+  },
+);
 
 test('a link from the first release opens with the pod IPs that its commands use', async ({
   page,
@@ -212,7 +216,7 @@ test('a link from the first release opens with the pod IPs that its commands use
   await expect(lab.lab).not.toContainText(/details may differ|replayed differently/);
 });
 
-test('a truncated link shows an error and a link back to the lab', async ({ page }) => {
+sampled(test)('a truncated link shows an error and a link back to the lab', async ({ page }) => {
   await page.goto('/quorum/#lab=nothing');
   const lab = new LabPage(page);
   await expect(lab.lab.getByRole('alert')).toContainText('This link is damaged');

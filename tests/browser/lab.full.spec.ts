@@ -7,7 +7,7 @@ import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
 import { expectZoomedInspector } from './zoom.ts';
 
-test('the lab can be used without a mouse', async ({ page }) => {
+sampled(test)('the lab can be used without a mouse', async ({ page }) => {
   // This test makes hundreds of key presses, and each is a round trip to the browser.
   test.slow();
   const lab = new LabPage(page);
@@ -260,60 +260,61 @@ test('runs commands from the chapter text', { tag: '@smoke' }, async ({ page }) 
   await expect(marked).toHaveCount(0);
 });
 
-test('opens on request on a phone, with buttons for the keys that a phone lacks', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const lab = new LabPage(page);
-  await page.goto('/quorum/');
-  expect(page.workers()).toHaveLength(0);
-  await page.getByRole('link', { name: 'Open the lab' }).click();
-  await lab.show('Terminal');
-  await lab.expectPrompt();
-  const fits = await page.evaluate(
-    () => document.documentElement.scrollWidth <= document.documentElement.clientWidth,
-  );
-  expect(fits).toBe(true);
+sampled(test)(
+  'opens on request on a phone, with buttons for the keys that a phone lacks',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const lab = new LabPage(page);
+    await page.goto('/quorum/');
+    expect(page.workers()).toHaveLength(0);
+    await page.getByRole('link', { name: 'Open the lab' }).click();
+    await lab.show('Terminal');
+    await lab.expectPrompt();
+    const fits = await page.evaluate(
+      () => document.documentElement.scrollWidth <= document.documentElement.clientWidth,
+    );
+    expect(fits).toBe(true);
 
-  await lab.terminal('workstation').focus();
-  await page.keyboard.type('echo one two ');
-  await lab.lab.getByRole('button', { name: 'Pipe' }).click();
-  await lab.type(' wc -w');
-  await expect(lab.screen).toContainText('2');
-  await lab.lab.getByRole('button', { name: 'Arrow up' }).click();
-  await expect(lab.screen).toContainText(/wc -w.*wc -w/s);
-  await lab.lab.getByRole('button', { name: 'Control C' }).click();
+    await lab.terminal('workstation').focus();
+    await page.keyboard.type('echo one two ');
+    await lab.lab.getByRole('button', { name: 'Pipe' }).click();
+    await lab.type(' wc -w');
+    await expect(lab.screen).toContainText('2');
+    await lab.lab.getByRole('button', { name: 'Arrow up' }).click();
+    await expect(lab.screen).toContainText(/wc -w.*wc -w/s);
+    await lab.lab.getByRole('button', { name: 'Control C' }).click();
 
-  await lab.show('Diagram');
-  await lab.machine('etcd-2').click();
-  const box = await lab.inspector.boundingBox();
-  expect(box?.x).toBeGreaterThanOrEqual(0);
-  expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(390);
-  await lab.inspector.getByRole('button', { name: 'Power off' }).click();
-  await expect(lab.machine('etcd-2')).toHaveAccessibleName(/^etcd-2 powered off/);
+    await lab.show('Diagram');
+    await lab.machine('etcd-2').click();
+    const box = await lab.inspector.boundingBox();
+    expect(box?.x).toBeGreaterThanOrEqual(0);
+    expect((box?.x ?? 0) + (box?.width ?? 0)).toBeLessThanOrEqual(390);
+    await lab.inspector.getByRole('button', { name: 'Power off' }).click();
+    await expect(lab.machine('etcd-2')).toHaveAccessibleName(/^etcd-2 powered off/);
 
-  // Windows of 1280×1024 and 1366×768 at 400% zoom.
-  await lab.show('Terminal');
-  for (const [width, height] of [
-    [320, 256],
-    [342, 192],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await lab.lab.getByRole('button', { name: 'More', exact: true }).focus();
-    await page.keyboard.press('Alt+Shift+L');
-    await expect(lab.terminal('workstation')).toBeFocused();
-    await lab.run(`echo ${width}`);
-    await expect(lab.terminalPanel).toBeInViewport({ ratio: 0.9 });
-    expect(await lab.screen.locator('> div').count()).toBeGreaterThanOrEqual(5);
-  }
-  await expectZoomedInspector(lab, lab.machine('etcd-2'));
+    // Windows of 1280×1024 and 1366×768 at 400% zoom.
+    await lab.show('Terminal');
+    for (const [width, height] of [
+      [320, 256],
+      [342, 192],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await lab.lab.getByRole('button', { name: 'More', exact: true }).focus();
+      await page.keyboard.press('Alt+Shift+L');
+      await expect(lab.terminal('workstation')).toBeFocused();
+      await lab.run(`echo ${width}`);
+      await expect(lab.terminalPanel).toBeInViewport({ ratio: 0.9 });
+      expect(await lab.screen.locator('> div').count()).toBeGreaterThanOrEqual(5);
+    }
+    await expectZoomedInspector(lab, lab.machine('etcd-2'));
 
-  await page.setViewportSize({ width: 390, height: 844 });
-  await lab.machine('etcd-2').press('Enter');
-  await lab.lab.getByRole('button', { name: 'Back to the text' }).press('Enter');
-  await expect(lab.inspector).toBeHidden();
-  await expect(page.getByRole('link', { name: 'Open the lab' })).toBeFocused();
-});
+    await page.setViewportSize({ width: 390, height: 844 });
+    await lab.machine('etcd-2').press('Enter');
+    await lab.lab.getByRole('button', { name: 'Back to the text' }).press('Enter');
+    await expect(lab.inspector).toBeHidden();
+    await expect(page.getByRole('link', { name: 'Open the lab' })).toBeFocused();
+  },
+);
 
 sampled(test)('detects an unresponsive worker', async ({ page }) => {
   const lab = new LabPage(page);
@@ -334,32 +335,35 @@ sampled(test)('detects an unresponsive worker', async ({ page }) => {
   await lab.expectPrompt();
 });
 
-test('distinguishes a network failure from a site update, and retries', async ({ page }) => {
-  await useTeamPage(page, 'quorum');
-  const lab = new LabPage(page);
-  const alert = lab.lab.getByRole('alert');
-  const again = alert.getByRole('button', { name: 'Restart the lab' });
-  const program = /\/etcd-worker[-.][^/]*\.js$/;
-  await lab.open();
-  await page.route('**/*', (route) => route.abort());
-  await lab.openMore();
-  await lab.lab.getByRole('button', { name: 'Start over' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
-  await expect(alert).toContainText('This site is unreachable');
-  await expect(alert).toContainText('Your commands, files and completed steps are saved');
-  const command = page.locator('q-run').first();
-  await command.getByRole('button', { name: /^Run / }).click();
-  await expect(command.getByRole('status')).toHaveText('Not run: the lab has stopped.');
-  await page.unroute('**/*');
-  await page.route(program, (route) => route.fulfill({ status: 404 }));
-  await again.click();
-  await expect(alert).toContainText('The site was updated');
-  await page.unroute(program);
-  const reloaded = page.waitForEvent('load');
-  await alert.getByRole('button', { name: 'Reload the page' }).click();
-  await reloaded;
-  await lab.expectPrompt();
-});
+sampled(test)(
+  'distinguishes a network failure from a site update, and retries',
+  async ({ page }) => {
+    await useTeamPage(page, 'quorum');
+    const lab = new LabPage(page);
+    const alert = lab.lab.getByRole('alert');
+    const again = alert.getByRole('button', { name: 'Restart the lab' });
+    const program = /\/etcd-worker[-.][^/]*\.js$/;
+    await lab.open();
+    await page.route('**/*', (route) => route.abort());
+    await lab.openMore();
+    await lab.lab.getByRole('button', { name: 'Start over' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
+    await expect(alert).toContainText('This site is unreachable');
+    await expect(alert).toContainText('Your commands, files and completed steps are saved');
+    const command = page.locator('q-run').first();
+    await command.getByRole('button', { name: /^Run / }).click();
+    await expect(command.getByRole('status')).toHaveText('Not run: the lab has stopped.');
+    await page.unroute('**/*');
+    await page.route(program, (route) => route.fulfill({ status: 404 }));
+    await again.click();
+    await expect(alert).toContainText('The site was updated');
+    await page.unroute(program);
+    const reloaded = page.waitForEvent('load');
+    await alert.getByRole('button', { name: 'Reload the page' }).click();
+    await reloaded;
+    await lab.expectPrompt();
+  },
+);
 
 sampled(test)('passes axe with the lab open', async ({ page }) => {
   await useTeamPage(page, 'quorum');

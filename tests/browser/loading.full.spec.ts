@@ -66,16 +66,19 @@ test.describe('a press before the page’s scripts have loaded', () => {
   });
 });
 
-test('an open lab fetches its remaining code, and then needs no network', async ({ page }) => {
-  const lab = new LabPage(page);
-  const fetched = page.waitForEvent('requestfinished', (one) => one.url().includes('/etcdutl-'));
-  await lab.open();
-  await fetched;
-  await page.context().route('**/_astro/{awk,linux-tools}-*.js', (route) => route.abort());
-  await lab.terminal('workstation').focus();
-  await lab.type(`seq 42 | awk 'END{print NR*NR}'`);
-  await expect(lab.screen).toContainText('1764');
-});
+sampled(test)(
+  'an open lab fetches its remaining code, and then needs no network',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const fetched = page.waitForEvent('requestfinished', (one) => one.url().includes('/etcdutl-'));
+    await lab.open();
+    await fetched;
+    await page.context().route('**/_astro/{awk,linux-tools}-*.js', (route) => route.abort());
+    await lab.terminal('workstation').focus();
+    await lab.type(`seq 42 | awk 'END{print NR*NR}'`);
+    await expect(lab.screen).toContainText('1764');
+  },
+);
 
 test(
   'keys typed before xterm.js has loaded and during boot arrive in order',
@@ -96,7 +99,7 @@ test(
   },
 );
 
-test('keys typed after clicking Run during boot aren’t lost', async ({ page }) => {
+sampled(test)('keys typed after clicking Run during boot aren’t lost', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   const release = await hold(page, WORKER);
@@ -158,7 +161,7 @@ async function reloadFrom(note: Locator, name = 'Reload the page'): Promise<void
   await reloaded;
 }
 
-test('a terminal that didn’t load says so, and runs nothing unseen', async ({ page }) => {
+sampled(test)('a terminal that didn’t load says so, and runs nothing unseen', async ({ page }) => {
   const lab = new LabPage(page);
   const blocked = Promise.withResolvers<void>();
   await page.route(XTERM, (route) => blocked.promise.then(() => route.abort()));
@@ -281,10 +284,12 @@ test.describe('a text page', () => {
   });
 });
 
-for (const [name, command, answer] of [
+const firstCommands = [
   ['stacked', 'kubectl get nodes', 'control-plane'],
   ['quorum', 'etcdctl member list', 'started'],
-] as const) {
+] as const;
+
+for (const [name, command, answer] of sampled(firstCommands, { ci: 1 })) {
   test(`the size limits count the scripts that /${name}/ needs to answer`, async ({ page }) => {
     const counted = firstAnswerScripts(dist, name);
     const later = laterScripts(dist, name);
@@ -312,30 +317,33 @@ for (const [name, command, answer] of [
   });
 }
 
-test('the other views and the narration load after the boot, and miss nothing', async ({
-  page,
-}) => {
-  const lab = new LabPage(page);
-  const requested: string[] = [];
-  page.on('request', (request) => requested.push(request.url()));
-  const releaseWorker = await hold(page, '**/_astro/kubernetes-worker-*.js');
-  const releaseSentences = await hold(page, '**/_astro/sentences.*.js');
-  const views = page.waitForEvent('requestfinished', (one) => one.url().includes('/other-views.'));
-  await lab.showEverything();
-  await page.goto('/stacked/', { waitUntil: 'commit' });
-  await expect(lab.terminal('workstation')).toBeAttached();
-  await expect(lab.lab.locator('.q-diagram-area')).toBeAttached();
-  expect(requested.filter((url) => /\/(?:other-views|sentences)\./.test(url))).toEqual([]);
-  releaseWorker();
-  await views;
-  await lab.terminal('workstation').focus();
-  await lab.run('kubectl cordon worker-1');
-  releaseSentences();
-  await expect(lab.lab.locator('.q-notes')).toContainText(/worker-1.*cordoned/);
-  await page.context().route('**/_astro/*.js', (route) => route.abort());
-  await lab.lab.getByRole('tab', { name: 'Workloads' }).click();
-  await expect(lab.lab.locator('svg[data-view=workloads]')).toBeVisible();
-});
+sampled(test)(
+  'the other views and the narration load after the boot, and miss nothing',
+  async ({ page }) => {
+    const lab = new LabPage(page);
+    const requested: string[] = [];
+    page.on('request', (request) => requested.push(request.url()));
+    const releaseWorker = await hold(page, '**/_astro/kubernetes-worker-*.js');
+    const releaseSentences = await hold(page, '**/_astro/sentences.*.js');
+    const views = page.waitForEvent('requestfinished', (one) =>
+      one.url().includes('/other-views.'),
+    );
+    await lab.showEverything();
+    await page.goto('/stacked/', { waitUntil: 'commit' });
+    await expect(lab.terminal('workstation')).toBeAttached();
+    await expect(lab.lab.locator('.q-diagram-area')).toBeAttached();
+    expect(requested.filter((url) => /\/(?:other-views|sentences)\./.test(url))).toEqual([]);
+    releaseWorker();
+    await views;
+    await lab.terminal('workstation').focus();
+    await lab.run('kubectl cordon worker-1');
+    releaseSentences();
+    await expect(lab.lab.locator('.q-notes')).toContainText(/worker-1.*cordoned/);
+    await page.context().route('**/_astro/*.js', (route) => route.abort());
+    await lab.lab.getByRole('tab', { name: 'Workloads' }).click();
+    await expect(lab.lab.locator('svg[data-view=workloads]')).toBeVisible();
+  },
+);
 
 test('the preview server sends the build’s Brotli files', async ({ request }) => {
   const [script] = firstAnswerScripts(dist, 'quorum');

@@ -129,21 +129,22 @@ sampled(test)(
   },
 );
 
-test('a device with little memory boots nothing ahead, and Save-Data prefetches nothing', async ({
-  page,
-}) => {
-  await claim(page, { deviceMemory: 2, connection: { saveData: true } });
-  const workers = watchWorkers(page);
-  const requested: string[] = [];
-  page.on('request', (request) => requested.push(request.url()));
-  const decided = ['next-cluster', 'prefetch-next'].map((name) =>
-    page.waitForEvent('requestfinished', (one) => one.url().includes(`/${name}.`)),
-  );
-  const lab = new LabPage(page);
-  await lab.open(HA);
-  await Promise.all(decided);
-  await run(lab, 'sleep 1; echo is$((6*7))');
-  await expect(lab.screen).toContainText('is42');
-  expect(workers).toHaveLength(1);
-  expect(requested.filter((url) => url.includes('/checkpoints/'))).toEqual([]);
-});
+sampled(test)(
+  'a device with little memory boots nothing ahead, and Save-Data prefetches nothing',
+  async ({ page }) => {
+    await claim(page, { deviceMemory: 2, connection: { saveData: true } });
+    const workers = watchWorkers(page);
+    const requested: string[] = [];
+    page.on('request', (request) => requested.push(request.url()));
+    const decided = ['next-cluster', 'prefetch-next'].map((name) =>
+      page.waitForEvent('requestfinished', (one) => one.url().includes(`/${name}.`)),
+    );
+    const lab = new LabPage(page);
+    await lab.open(HA);
+    await Promise.all(decided);
+    await run(lab, 'sleep 1; echo is$((6*7))');
+    await expect(lab.screen).toContainText('is42');
+    expect(workers).toHaveLength(1);
+    expect(requested.filter((url) => url.includes('/checkpoints/'))).toEqual([]);
+  },
+);
