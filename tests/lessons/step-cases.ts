@@ -9,6 +9,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { playStep, playUpTo } from '../../labs/host/steps/play-step.ts';
 import type { Lesson } from '../../labs/lessons/kit/definition/lesson.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
+import { sampled } from '../sampling.ts';
 import { followText } from './chapter-reader.ts';
 import type { RunTag } from './chapter-text.ts';
 import { explainUnpassedStep } from './selected-lessons.ts';
@@ -56,9 +57,17 @@ export function testValidSolutions(lesson: Lesson, cases: readonly StepCase[]): 
   }
 }
 
+/** Each of these has every kind of wrong answer. */
+const LABS_IN_CI = new Set(['wish', 'kubelet']);
+
+/** CI tries the first wrong answer of each kind in `LABS_IN_CI`, and `test:lab` tries them all. */
+function sampleWrongAnswers<T>({ words }: Lesson, cases: readonly T[]): T[] {
+  return sampled(cases, { ci: LABS_IN_CI.has(words.id) ? 1 : 0, name: () => words.id });
+}
+
 /** Tests that each case leaves its step open. */
 export function testWrongSolutions(lesson: Lesson, cases: readonly StepCase[]): void {
-  for (const one of cases) {
+  for (const one of sampleWrongAnswers(lesson, cases)) {
     test(`step ${one.step} rejects ${one.what}`, async () => {
       expect(stateOf(await openAfterCase(lesson, one), one.step)).toBe('current');
     });
@@ -67,7 +76,7 @@ export function testWrongSolutions(lesson: Lesson, cases: readonly StepCase[]): 
 
 /** Tests that each case leaves its step open, and that *Solve this step* then passes it. */
 export function testSolveAfter(lesson: Lesson, cases: readonly StepCase[]): void {
-  for (const one of cases) {
+  for (const one of sampleWrongAnswers(lesson, cases)) {
     test(`step ${one.step} can be solved after ${one.what}`, async () => {
       const session = await openAfterCase(lesson, one);
       expect(stateOf(session, one.step)).toBe('current');
@@ -82,7 +91,7 @@ export function testSolveAfter(lesson: Lesson, cases: readonly StepCase[]): void
  * step* must fix it.
  */
 export function testMistakes(lesson: Lesson, cases: readonly Mistake[]): void {
-  for (const one of cases) {
+  for (const one of sampleWrongAnswers(lesson, cases)) {
     test(`step ${one.step} explains and repairs the mistake in: ${one.command}`, async () => {
       const session = await openAfter(lesson, one.step, one.command);
       expect(adviceOf(session)).toContain(one.advice);
@@ -98,7 +107,7 @@ export function testMistakes(lesson: Lesson, cases: readonly Mistake[]): void {
 
 /** Tests that each case, run after the earlier steps are solved, gets advice instead of passing. */
 export function testNearMisses(lesson: Lesson, cases: readonly NearMiss[]): void {
-  for (const one of cases) {
+  for (const one of sampleWrongAnswers(lesson, cases)) {
     test(`step ${one.step} answers a near miss with “${one.advice}”`, async () => {
       const { advice, command, poweredOff = [], step } = one;
       const session = await openSession({ lesson });

@@ -11,6 +11,7 @@ import {
   type,
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 
 const STOP_NGINX = "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'";
@@ -53,14 +54,18 @@ testMistakes(lesson, [
   },
 ]);
 
-test('a create that fails on a duplicate name doesn’t pass the validation step', async () => {
-  const { run } = await openLab(lesson);
-  const create = (name: string): string => `kubectl create configmap ${name} --from-literal=A_B=c`;
-  const read = 'ssh cp-1 etcdctl get /registry/configmaps --prefix --keys-only';
-  expect(run('checked', create('menu'), create('menu'))).toContain('one that is invalid');
-  expect(run('checked', read)).not.toBe('passed');
-  expect(run('checked', create('Menu'), create('lunch'), create('lunch'))).toBe('passed');
-});
+sampled(test)(
+  'a create that fails on a duplicate name doesn’t pass the validation step',
+  async () => {
+    const { run } = await openLab(lesson);
+    const create = (name: string): string =>
+      `kubectl create configmap ${name} --from-literal=A_B=c`;
+    const read = 'ssh cp-1 etcdctl get /registry/configmaps --prefix --keys-only';
+    expect(run('checked', create('menu'), create('menu'))).toContain('one that is invalid');
+    expect(run('checked', read)).not.toBe('passed');
+    expect(run('checked', create('Menu'), create('lunch'), create('lunch'))).toBe('passed');
+  },
+);
 
 const role = (verbs: string): string =>
   `kubectl create clusterrole pods --verb=${verbs} --resource=pods`;

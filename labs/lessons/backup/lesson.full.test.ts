@@ -7,19 +7,23 @@ import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts'
 import { openAt, stateOf, testNearMisses, type } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { startTask } from '../../../tests/lessons/your-turn.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep, playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('step "forgotten" can be solved after a kubelet kills the untracked pod', async () => {
-  const session = await openSession({ lesson });
-  playUpTo(session, 'forgotten', () => undefined);
-  const restart = type('ssh worker-2 systemctl restart kubelet; sleep 30')[0]!;
-  expect(followText(session, [{ run: restart }], 0)).toEqual([]);
-  expect(stateOf(session, 'forgotten')).toBe('current');
-  playStep(session, 'forgotten');
-  expect(stateOf(session, 'forgotten')).toBe('passed');
-});
+sampled(test)(
+  'step "forgotten" can be solved after a kubelet kills the untracked pod',
+  async () => {
+    const session = await openSession({ lesson });
+    playUpTo(session, 'forgotten', () => undefined);
+    const restart = type('ssh worker-2 systemctl restart kubelet; sleep 30')[0]!;
+    expect(followText(session, [{ run: restart }], 0)).toEqual([]);
+    expect(stateOf(session, 'forgotten')).toBe('current');
+    playStep(session, 'forgotten');
+    expect(stateOf(session, 'forgotten')).toBe('passed');
+  },
+);
 
 testNearMisses(lesson, [
   {
@@ -54,14 +58,17 @@ test('the last task refuses the old backup and accepts the surviving node’s da
   expect(submit(STOP, restore('new.db', 1), START)).toBe('passed');
 });
 
-test('after a restore lowers the revision, the task passes once the kubelets restart', async () => {
-  const submit = await startTask(lesson);
-  // Act as a reader who has lost the surviving node's data and has to use the old backup.
-  const fromBackup = [STOP, restore('backup.db', 1), START, save('new.db')];
-  const verdict = submit(...AGE_SNAPSHOT, ...fromBackup, STOP, restore('new.db', 1), START);
-  expect(verdict).toContain('kubelets are missing changes');
-  expect(submit('for n in 1 2; do ssh worker-$n systemctl restart kubelet; done')).toBe('passed');
-});
+sampled(test)(
+  'after a restore lowers the revision, the task passes once the kubelets restart',
+  async () => {
+    const submit = await startTask(lesson);
+    // Act as a reader who has lost the surviving node's data and has to use the old backup.
+    const fromBackup = [STOP, restore('backup.db', 1), START, save('new.db')];
+    const verdict = submit(...AGE_SNAPSHOT, ...fromBackup, STOP, restore('new.db', 1), START);
+    expect(verdict).toContain('kubelets are missing changes');
+    expect(submit('for n in 1 2; do ssh worker-$n systemctl restart kubelet; done')).toBe('passed');
+  },
+);
 
 testAttempts(lesson, [
   {

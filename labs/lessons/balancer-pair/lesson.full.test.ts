@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { GET_NODES, MANIFESTS } from '../../../tests/lessons/commands.ts';
 import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 
-test('powering off the standby load balancer doesn’t count as a failover', async () => {
+sampled(test)('powering off the standby load balancer doesn’t count as a failover', async () => {
   const { run } = await openLab(lesson);
   expect(run('taken-over', { kind: 'power-off', machine: 'lb-2' }, GET_NODES)).toContain(
     'the standby',

@@ -7,6 +7,7 @@ import {
   testValidSolutions,
   type,
 } from '../../../tests/lessons/step-cases.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [
@@ -40,7 +41,7 @@ testNearMisses(lesson, [
   },
 ]);
 
-test('step "returned" doesn’t pass while the website still responds', async () => {
+sampled(test)('step "returned" doesn’t pass while the website still responds', async () => {
   const { run } = await openLab(lesson);
   const lb = (kind: 'power-on' | 'power-off') => ({ kind, machine: 'lb' });
   const lines = [lb('power-off'), 'sleep 380', lb('power-on'), 'curl http://worker-1/'];

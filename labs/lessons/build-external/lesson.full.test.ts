@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { attempt } from '../../../tests/lessons/your-turn.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep, playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
@@ -51,22 +52,25 @@ testAttempts(lesson, [
   },
 ]);
 
-test('a health check on the wrong host, and a copy to a missing folder, get advice', async () => {
-  const session = await openSession({ lesson });
-  playUpTo(session, 'members', () => undefined);
-  const startFirst = 'ssh etcd-1 kubeadm init phase etcd local --config etcd-1.yaml';
-  attempt(session, 'members', [startFirst, 'etcdctl endpoint health']);
-  expect(session.checkSteps().find((step) => step.id === 'members')).toMatchObject({
-    tasksDone: 1,
-    why: expect.stringContaining('isn’t on your workstation'),
-  });
-  playStep(session, 'members');
-  const lines = [
-    'ssh cp-1 kubeadm init --config kubeadm-config.yaml',
-    'scp cni.yaml cp-1:/etc/kubernetes/pki/etcd/',
-  ];
-  expect(attempt(session, 'init', lines)).toContain('mkdir -p');
-});
+sampled(test)(
+  'a health check on the wrong host, and a copy to a missing folder, get advice',
+  async () => {
+    const session = await openSession({ lesson });
+    playUpTo(session, 'members', () => undefined);
+    const startFirst = 'ssh etcd-1 kubeadm init phase etcd local --config etcd-1.yaml';
+    attempt(session, 'members', [startFirst, 'etcdctl endpoint health']);
+    expect(session.checkSteps().find((step) => step.id === 'members')).toMatchObject({
+      tasksDone: 1,
+      why: expect.stringContaining('isn’t on your workstation'),
+    });
+    playStep(session, 'members');
+    const lines = [
+      'ssh cp-1 kubeadm init --config kubeadm-config.yaml',
+      'scp cni.yaml cp-1:/etc/kubernetes/pki/etcd/',
+    ];
+    expect(attempt(session, 'init', lines)).toContain('mkdir -p');
+  },
+);
 
 testKeyMoment(lesson, {
   step: 'members',

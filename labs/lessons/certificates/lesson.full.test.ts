@@ -6,6 +6,7 @@ import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts'
 import { openAt, openLab } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { attempt } from '../../../tests/lessons/your-turn.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
@@ -14,7 +15,7 @@ import { readPageSource } from '../../../src/curriculum/page-files.ts';
 const solutionOf = (...ids: string[]): string[] =>
   lesson.words.steps.flatMap(({ id, solution }) => (ids.includes(id) ? solution.map(String) : []));
 
-test('the user step passes only if the group is given read-only access', async () => {
+sampled(test)('the user step passes only if the group is given read-only access', async () => {
   const { run } = await openLab(lesson);
   const solution = solutionOf('request', 'user');
   const bind = (name: string, flags: string): string =>
@@ -50,17 +51,20 @@ testAttempts(lesson, [
   },
 ]);
 
-test('Solve renews the certificates first if the reader let them expire too early', async () => {
-  const session = await openSession({
-    lesson,
-    passed: ['authorities'],
-  });
-  session.input({ type: 'fault', fault: { kind: 'jump-calendar', days: 366 } });
-  playStep(session, 'user');
-  expect(explainUnpassedStep(session, 'user')).toBe('');
-});
+sampled(test)(
+  'Solve renews the certificates first if the reader let them expire too early',
+  async () => {
+    const session = await openSession({
+      lesson,
+      passed: ['authorities'],
+    });
+    session.input({ type: 'fault', fault: { kind: 'jump-calendar', days: 366 } });
+    playStep(session, 'user');
+    expect(explainUnpassedStep(session, 'user')).toBe('');
+  },
+);
 
-test('the expiry step doesn’t pass if the certificates were renewed in time', async () => {
+sampled(test)('the expiry step doesn’t pass if the certificates were renewed in time', async () => {
   const session = await openSession({
     lesson,
     passed: ['authorities', 'user', 'san'],

@@ -15,6 +15,7 @@ import {
   type,
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 
 testWrongSolutions(lesson, [
@@ -58,21 +59,24 @@ testMistakes(lesson, [
   },
 ]);
 
-test('deleting with a selector that matches no pod doesn’t pass the replacement step', async () => {
-  const { run } = await openLab(lesson);
-  const deleteAndList = (app: string): string =>
-    `kubectl delete pods -l app=${app}; kubectl get po`;
-  expect(run('replaced', DEPLOY_SHOP, deleteAndList('shpo'))).toContain(
-    'That matched none of the `shop` pods',
-  );
-  expect(run('replaced', deleteAndList('shop'))).toBe('passed');
-  const manifest = `${MANIFESTS}/kube-controller-manager.yaml`;
-  const outage = `ssh cp-1 mv ${manifest} /root/; sleep 5; ssh worker-1 poweroff; sleep 1`;
-  const evicted = 'sleep 400; kubectl describe pod web-1; kubectl get pods -o wide';
-  expect(run('noticed', outage, `ssh cp-1 mv /root/kube-*.yaml ${manifest}; ${evicted}`)).toBe(
-    'passed',
-  );
-});
+sampled(test)(
+  'deleting with a selector that matches no pod doesn’t pass the replacement step',
+  async () => {
+    const { run } = await openLab(lesson);
+    const deleteAndList = (app: string): string =>
+      `kubectl delete pods -l app=${app}; kubectl get po`;
+    expect(run('replaced', DEPLOY_SHOP, deleteAndList('shpo'))).toContain(
+      'That matched none of the `shop` pods',
+    );
+    expect(run('replaced', deleteAndList('shop'))).toBe('passed');
+    const manifest = `${MANIFESTS}/kube-controller-manager.yaml`;
+    const outage = `ssh cp-1 mv ${manifest} /root/; sleep 5; ssh worker-1 poweroff; sleep 1`;
+    const evicted = 'sleep 400; kubectl describe pod web-1; kubectl get pods -o wide';
+    expect(run('noticed', outage, `ssh cp-1 mv /root/kube-*.yaml ${manifest}; ${evicted}`)).toBe(
+      'passed',
+    );
+  },
+);
 
 testAttempts(lesson, [
   {

@@ -11,6 +11,7 @@ import {
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { shell } from '../../../tests/observers/observed-lab.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { CREATE_SHOP } from './commands.ts';
@@ -65,7 +66,7 @@ test('Solve recovers from the alarm once, without refilling etcd first', async (
   ]);
 });
 
-test('reading or deleting a misspelled key doesn’t pass the step', async () => {
+sampled(test)('reading or deleting a misspelled key doesn’t pass the step', async () => {
   const { run } = await openLab(lesson);
   const etcdctl = (verb: string, name: string): string =>
     `ssh cp-1 etcdctl ${verb} /registry/configmaps/default/${name}`;
@@ -135,7 +136,7 @@ testKeyMoment(lesson, {
   effect: /kubectl on workstation: no new data/,
 });
 
-test('the card explains the wrong host, a misplaced line and an early read', async () => {
+sampled(test)('the card explains the wrong host, a misplaced line and an early read', async () => {
   const { run } = await openLab(lesson);
 
   expect(run('make-room', 'etcdctl defrag')).toContain('starts with a full database');

@@ -21,6 +21,7 @@ import {
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { shell } from '../../../tests/observers/observed-lab.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
@@ -114,7 +115,7 @@ testNearMisses(lesson, [
   },
 ]);
 
-test('each task says what is missing when the reader comes close', async () => {
+sampled(test)('each task says what is missing when the reader comes close', async () => {
   const { run } = await openLab(lesson);
   expect(run('pods', DEPLOY_SHOP, 'systemctl status kubelet', 'kubectl get pods')).toContain(
     'Run it on `worker-1`',

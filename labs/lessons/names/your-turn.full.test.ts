@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { startTask } from '../../../tests/lessons/your-turn.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 
 const REQUEST = 'kubectl exec -n billing client -- wget -qO- http://shop/';
 const SEARCH = '{"spec":{"dnsConfig":{"searches":["default.svc.cluster.local"]}}}';
 
-test('a failure that the pod’s shell hides doesn’t pass the task', async () => {
+sampled(test)('a failure that the pod’s shell hides doesn’t pass the task', async () => {
   const run = await startTask(lesson);
   expect(run(`${REQUEST} &`)).toContain('`http://shop/` failed');
   const hidden = "kubectl exec -n billing client -- sh -c 'wget -qO- http://shop/ || true'";

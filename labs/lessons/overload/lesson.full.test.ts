@@ -59,7 +59,7 @@ test('the containment needs time to settle, and so do its metrics', async () => 
   expect(advice()).toContain('too soon');
 });
 
-test.each(sampled([2, 10], { ci: 1 }))(
+test.each(sampled([2, 10], { deep: 1, name: () => lesson.words.id }))(
   'it can be finished after %i minutes of flood',
   async (floodMinutes) => {
     const session = await openSession({ lesson });

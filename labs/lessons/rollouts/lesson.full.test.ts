@@ -5,11 +5,12 @@ import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { explainUnpassedStep } from '../../../tests/lessons/selected-lessons.ts';
 import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('two successful updates don’t count as a rollback', async () => {
+sampled(test)('two successful updates don’t count as a rollback', async () => {
   const { run } = await openLab(lesson);
   const update = (tag: string): string =>
     `kubectl set image deploy/shop nginx=nginx:${tag}; sleep 20`;
@@ -43,7 +44,7 @@ test.each(['rollout restart deployment shop', 'set image deployment/shop nginx=n
 
 const DRAIN = 'kubectl drain worker-1 --ignore-daemonsets --force';
 
-test('the rollouts lab explains each mistake, and Solve recovers from it', async () => {
+sampled(test)('the rollouts lab explains each mistake, and Solve recovers from it', async () => {
   const session = await openSession({ lesson });
   const adviceAfter = (command: string): string => {
     expect(followText(session, [{ run: { command, fails: '' } }], 0)).toEqual([]);

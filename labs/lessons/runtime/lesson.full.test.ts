@@ -10,6 +10,7 @@ import {
   type,
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 
 testValidSolutions(lesson, [
@@ -58,7 +59,7 @@ testSolveAfter(lesson, [
   },
 ]);
 
-test('a request counts only if it goes to the node whose runtime is stopped', async () => {
+sampled(test)('a request counts only if it goes to the node whose runtime is stopped', async () => {
   const { run } = await openLab(lesson);
   const stop = 'ssh worker-1 systemctl stop containerd';
   expect(run('no-runtime', stop, 'curl worker-2')).toContain('not port 80 on `worker-1`');
@@ -96,14 +97,17 @@ testKeyMoment(lesson, {
   effect: /no runtime/,
 });
 
-test('the card explains kubectl on a worker, and ignores an edit that failed', async () => {
-  const { run } = await openLab(lesson);
+sampled(test)(
+  'the card explains kubectl on a worker, and ignores an edit that failed',
+  async () => {
+    const { run } = await openLab(lesson);
 
-  const stop = "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'";
-  expect(run('restarted', stop, 'ssh worker-1 kubectl get pods')).toContain(
-    'isn’t set up on `worker-1`',
-  );
-  expect(run('restarted', 'kubectl get pods -w &')).toContain('Ctrl+C');
-  const edit = lesson.words.steps.at(-1)!.tasks![0]!.command!;
-  expect(run('your-turn', edit.replace('.yaml', '.yml'))).toContain('Make their edit');
-});
+    const stop = "ssh worker-1 'crictl stop $(crictl ps --name nginx -q)'";
+    expect(run('restarted', stop, 'ssh worker-1 kubectl get pods')).toContain(
+      'isn’t set up on `worker-1`',
+    );
+    expect(run('restarted', 'kubectl get pods -w &')).toContain('Ctrl+C');
+    const edit = lesson.words.steps.at(-1)!.tasks![0]!.command!;
+    expect(run('your-turn', edit.replace('.yaml', '.yml'))).toContain('Make their edit');
+  },
+);

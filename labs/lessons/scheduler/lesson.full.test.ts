@@ -16,6 +16,7 @@ import {
   type,
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { objectAt, objectsAt } from '../../observers/objects.ts';
@@ -128,7 +129,7 @@ testNearMisses(lesson, [
   },
 ]);
 
-test('steps "stays" and "full" name each thing that their task still needs', async () => {
+sampled(test)('steps "stays" and "full" name each thing that their task still needs', async () => {
   const { run } = await openLab(lesson);
   expect(run('stays', 'kubectl cordon worker-1')).toContain('Create a Deployment `small`');
   const uncordon = 'kubectl uncordon worker-1';
@@ -148,7 +149,7 @@ test('steps "stays" and "full" name each thing that their task still needs', asy
   expect(run('full', request)).toContain('not the Deployment `big`');
 });
 
-test('step "stays" passes only once both workers are uncordoned', async () => {
+sampled(test)('step "stays" passes only once both workers are uncordoned', async () => {
   const { run } = await openLab(lesson);
   expect(run('stays', 'kubectl cordon worker-1 worker-2')).toContain('Both workers are cordoned');
   run(
@@ -163,27 +164,33 @@ test('step "stays" passes only once both workers are uncordoned', async () => {
   expect(run('stays', 'kubectl delete pods -l app=small')).toBe('passed');
 });
 
-test('the selector and request steps explain a near miss, and accept other ways', async () => {
-  const { run } = await openLab(lesson);
-  const label = (node: string): string => `kubectl label node ${node} disk=ssd`;
-  expect(run('picky', ...RESTART, 'kubectl run picky --image=nginx')).toContain('no node selector');
-  const again = ['kubectl delete pod picky', RUN_PICKY, 'sleep 2; kubectl get events'];
-  expect(run('picky', ...again, label('cp-1'))).toContain('its taint');
-  const patch = `kubectl patch node worker-1 -p '{"metadata":{"labels":{"disk":"ssd"}}}'`;
-  expect(run('picky', patch)).toBe('passed');
+sampled(test)(
+  'the selector and request steps explain a near miss, and accept other ways',
+  async () => {
+    const { run } = await openLab(lesson);
+    const label = (node: string): string => `kubectl label node ${node} disk=ssd`;
+    expect(run('picky', ...RESTART, 'kubectl run picky --image=nginx')).toContain(
+      'no node selector',
+    );
+    const again = ['kubectl delete pod picky', RUN_PICKY, 'sleep 2; kubectl get events'];
+    expect(run('picky', ...again, label('cp-1'))).toContain('its taint');
+    const patch = `kubectl patch node worker-1 -p '{"metadata":{"labels":{"disk":"ssd"}}}'`;
+    expect(run('picky', patch)).toBe('passed');
 
-  const request = (cpu: string): string => `kubectl set resources deploy big --requests=cpu=${cpu}`;
-  expect(run('fit', createDeployment('big', 5))).toContain('previous step');
-  expect(run('full', `${request('1')}; kubectl get pods`)).toContain('still being replaced');
-  expect(run('fit', request('500'))).toContain('with the `m`');
-  expect(run('fit', request('800m'))).toContain('only two');
-  expect(run('fit', request('0.5'), 'kubectl get pods')).toContain('It’s stuck');
-  expect(run('fit', 'kubectl rollout restart deployment big')).toContain('freed no CPU');
-  expect(run('fit', request('400m'))).not.toContain('List the pods');
-  const scale = 'kubectl scale deployment big --replicas=';
-  expect(run('fit', `${scale}0`)).toContain('five replicas');
-  expect(run('fit', `${scale}5`)).toBe('passed');
-});
+    const request = (cpu: string): string =>
+      `kubectl set resources deploy big --requests=cpu=${cpu}`;
+    expect(run('fit', createDeployment('big', 5))).toContain('previous step');
+    expect(run('full', `${request('1')}; kubectl get pods`)).toContain('still being replaced');
+    expect(run('fit', request('500'))).toContain('with the `m`');
+    expect(run('fit', request('800m'))).toContain('only two');
+    expect(run('fit', request('0.5'), 'kubectl get pods')).toContain('It’s stuck');
+    expect(run('fit', 'kubectl rollout restart deployment big')).toContain('freed no CPU');
+    expect(run('fit', request('400m'))).not.toContain('List the pods');
+    const scale = 'kubectl scale deployment big --replicas=';
+    expect(run('fit', `${scale}0`)).toContain('five replicas');
+    expect(run('fit', `${scale}5`)).toBe('passed');
+  },
+);
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 const tolerations = [{ key: CONTROL_PLANE, operator: 'Exists' }];

@@ -4,10 +4,11 @@ import { testKeyMoment } from '../../../tests/lessons/key-moment.ts';
 import { openLab } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { startTask } from '../../../tests/lessons/your-turn.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 
-test('each step says what is missing after an early look or a skipped task', async () => {
+sampled(test)('each step says what is missing after an early look or a skipped task', async () => {
   const { run, session } = await openLab(lesson);
   expect(run('look', GET_NODES, 'kubectl get pods')).toContain('Add `-n kube-system`');
   // The load balancer could still pick cp-2, where the request would time out.
@@ -57,7 +58,7 @@ test('a lab on an earlier generation has the same checks', async () => {
   );
 });
 
-test('powering a node off and on doesn’t count as moving a manifest back', async () => {
+sampled(test)('powering a node off and on doesn’t count as moving a manifest back', async () => {
   const { run, session } = await openLab(lesson);
   const power = (kind: 'power-off' | 'power-on') => ({ kind, machine: 'cp-3' });
   const cycle = [
@@ -108,23 +109,26 @@ testAttempts(lesson, [
   },
 ]);
 
-test('the rejoin task reports each obstacle in turn until the member is back', async () => {
-  const run = await startTask(lesson);
-  const onCp3 = (line: string): string => `ssh cp-3 "${line}"; sleep 15`;
-  const wipe = onCp3('rm -rf /var/lib/etcd/member');
-  const addCp4 = 'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380';
-  const cp4 = '$(ssh cp-1 etcdctl member list | grep 10.0.0.24 | cut -d, -f1)';
-  expect(run(REMOVE_CP_3, addCp4, powerOn('cp-3'))).toContain('10.0.0.24:2380`, but no host');
-  expect(run(`ssh cp-1 etcdctl member remove ${cp4}`)).toContain('isn’t in etcd’s member list');
-  expect(run(ADD_CP_3)).toContain('Fix both');
-  // etcd restarts between the two fixes, and writes a new data directory under its old ID.
-  const fixFlag = onCp3(`sed -i s/state=new/state=existing/ ${MANIFESTS}/etcd.yaml`);
-  expect(run(wipe, 'sleep 100', fixFlag)).toContain('delete it, even if you did that before');
-  expect(run(onCp3(`mv ${MANIFESTS}/etcd.yaml .`), wipe)).toContain('has no manifest');
-  // cp-3 booted without an API server, so its kubelet doesn't start the edited manifest.
-  expect(run(onCp3(`mv etcd.yaml ${MANIFESTS}/`), 'sleep 60')).toContain('restart the kubelet');
-  expect(run(onCp3('systemctl restart kubelet'), 'sleep 100')).toBe('passed');
-});
+sampled(test)(
+  'the rejoin task reports each obstacle in turn until the member is back',
+  async () => {
+    const run = await startTask(lesson);
+    const onCp3 = (line: string): string => `ssh cp-3 "${line}"; sleep 15`;
+    const wipe = onCp3('rm -rf /var/lib/etcd/member');
+    const addCp4 = 'ssh cp-1 etcdctl member add cp-4 --peer-urls=https://10.0.0.24:2380';
+    const cp4 = '$(ssh cp-1 etcdctl member list | grep 10.0.0.24 | cut -d, -f1)';
+    expect(run(REMOVE_CP_3, addCp4, powerOn('cp-3'))).toContain('10.0.0.24:2380`, but no host');
+    expect(run(`ssh cp-1 etcdctl member remove ${cp4}`)).toContain('isn’t in etcd’s member list');
+    expect(run(ADD_CP_3)).toContain('Fix both');
+    // etcd restarts between the two fixes, and writes a new data directory under its old ID.
+    const fixFlag = onCp3(`sed -i s/state=new/state=existing/ ${MANIFESTS}/etcd.yaml`);
+    expect(run(wipe, 'sleep 100', fixFlag)).toContain('delete it, even if you did that before');
+    expect(run(onCp3(`mv ${MANIFESTS}/etcd.yaml .`), wipe)).toContain('has no manifest');
+    // cp-3 booted without an API server, so its kubelet doesn't start the edited manifest.
+    expect(run(onCp3(`mv etcd.yaml ${MANIFESTS}/`), 'sleep 60')).toContain('restart the kubelet');
+    expect(run(onCp3('systemctl restart kubelet'), 'sleep 100')).toBe('passed');
+  },
+);
 
 testKeyMoment(lesson, {
   step: 'member',

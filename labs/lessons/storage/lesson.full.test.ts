@@ -7,6 +7,7 @@ import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { attempt } from '../../../tests/lessons/your-turn.ts';
 import { SIZES } from '../../../tests/site/diagram/sizes.ts';
 import { shell } from '../../../tests/observers/observed-lab.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playUpTo } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
@@ -109,7 +110,7 @@ test('a split brain fits a laptop’s screen, and each NFS claim names its pod',
   expect(textsAt('390×844')).toContain('db-1 → data-db-1');
 });
 
-test('skipping the outage, or reading another key, doesn’t pass', async () => {
+sampled(test)('skipping the outage, or reading another key, doesn’t pass', async () => {
   const { run } = await openLab(lesson);
 
   const redis = 'kubectl exec deploy/cache -- redis-cli';

@@ -10,6 +10,7 @@ import {
   testWrongSolutions,
   type,
 } from '../../../tests/lessons/step-cases.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 import { readPageSource } from '../../../src/curriculum/page-files.ts';
 
@@ -68,15 +69,18 @@ testKeyMoment(lesson, {
   effect: /10250, Ready/,
 });
 
-test('a bare `ls` finds the log, and a reopened port doesn’t count as blocked', async () => {
-  const { run } = await openLab(lesson);
+sampled(test)(
+  'a bare `ls` finds the log, and a reopened port doesn’t count as blocked',
+  async () => {
+    const { run } = await openLab(lesson);
 
-  const list = "ssh worker-1 'cd /var/log/pods; ls'";
-  expect(run('fetch', 'curl worker-1', 'kubectl logs web-1', list)).toBe('passed');
-  const block = 'ssh worker-1 iptables -A INPUT -p tcp --dport 10250 -j DROP';
-  const late = `${block.replace('-A', '-D')}; sleep 30; kubectl get nodes`;
-  expect(run('closed', block, 'kubectl logs web-1', late)).toContain('has opened again');
-});
+    const list = "ssh worker-1 'cd /var/log/pods; ls'";
+    expect(run('fetch', 'curl worker-1', 'kubectl logs web-1', list)).toBe('passed');
+    const block = 'ssh worker-1 iptables -A INPUT -p tcp --dport 10250 -j DROP';
+    const late = `${block.replace('-A', '-D')}; sleep 30; kubectl get nodes`;
+    expect(run('closed', block, 'kubectl logs web-1', late)).toContain('has opened again');
+  },
+);
 
 test('the chapter mentions flushing the firewall only to warn against it', () => {
   const text = readPageSource('tunnel') + JSON.stringify(lesson.words);

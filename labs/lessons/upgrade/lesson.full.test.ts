@@ -3,6 +3,7 @@ import { run } from '../../../tests/host/records/terminal.ts';
 import { openAt } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { attempt } from '../../../tests/lessons/your-turn.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { playStep } from '../../host/steps/play-step.ts';
 import { lesson } from './lesson.ts';
 import { words } from './steps.ts';
@@ -34,7 +35,7 @@ test('the plan prints the command that the next step asks for', async () => {
   expect(outputs.at(-1)).toContain('kubeadm upgrade apply v1.36.3');
 });
 
-test('a drain that fails isn’t ticked off', async () => {
+sampled(test)('a drain that fails isn’t ticked off', async () => {
   const session = await openAt(lesson, 'control-plane');
   playStep(session, 'control-plane');
   expect(attempt(session, 'kubelets', ['kubectl drain cp-1'])).toContain('The drain stopped');

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openAt } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
 import { attempt, startTask } from '../../../tests/lessons/your-turn.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { lesson } from './lesson.ts';
 
 const RESTART =
@@ -51,7 +52,7 @@ test('your turn: each shortcut is refused, until the webhook is safe and enforce
   expect(type(set('rules/0/operations', ['CREATE']))).toBe('passed');
 });
 
-test('an early look at the labels doesn’t tick off the repair', async () => {
+sampled(test)('an early look at the labels doesn’t tick off the repair', async () => {
   const session = await openAt(lesson, 'recover');
   attempt(session, 'recover', [
     'kubectl apply -f policy/validating.yaml',

@@ -24,6 +24,7 @@ import {
   type,
 } from '../../../tests/lessons/step-cases.ts';
 import { testAttempts } from '../../../tests/lessons/test-attempts.ts';
+import { sampled } from '../../../tests/sampling.ts';
 import { SECOND } from '../../cluster/kernel/index.ts';
 import { openSession } from '../../host/open-session.ts';
 import { playStep } from '../../host/steps/play-step.ts';
@@ -174,7 +175,7 @@ testNearMisses(lesson, [
   },
 ]);
 
-test('only a pod that is really gone counts as deleted', async () => {
+sampled(test)('only a pod that is really gone counts as deleted', async () => {
   const { run } = await openLab(lesson);
   const stop = `ssh cp-1 mv ${MANIFESTS}/kube-controller-manager.yaml /root/`;
   const wait = 'kubectl wait --for=delete pod/kube-controller-manager-cp-1 -n kube-system';
