@@ -43,7 +43,7 @@ const inNewCluster = sampled(
 );
 const withoutAction = sampled(
   labs.map(({ id }) => ({ lab: id })),
-  { ci: oneOfEachCluster, deep: 8, name: ({ lab }) => lab },
+  { ci: ['quorum', 'wish'], deep: 8, name: ({ lab }) => lab },
 );
 const inBrokenCluster = sampled(
   labs.flatMap(({ id }) => Array.from({ length: SEEDS_PER_LAB }, (_, seed) => ({ lab: id, seed }))),

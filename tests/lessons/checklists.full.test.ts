@@ -16,9 +16,9 @@ test('the rewritten chapters are found', () => {
 
 const selected = chapters.filter(({ lab }) => isSelected(lab));
 
-// solutions/ plays every solution back to back.
+// solutions/ plays every solution back to back, and tasks/variants plays more labs task by task.
 const atOnePace = sampled(chapters, {
-  ci: ['quorum', 'kubelet', 'proxy', 'stacked'],
+  ci: ['quorum', 'kubelet'],
   name: ({ lab }) => lab,
 });
 const atOtherPaces = sampled(chapters, { deep: 7, name: ({ lab }) => lab });

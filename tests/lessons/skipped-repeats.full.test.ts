@@ -6,6 +6,7 @@ import type { Session } from '../../labs/host/session.ts';
 import { playUpTo } from '../../labs/host/steps/play-step.ts';
 import { findLesson, lessons } from '../../labs/lessons/index.ts';
 import type { StepText } from '../../labs/lessons/kit/definition/steps.ts';
+import { sampled } from '../sampling.ts';
 import { followText } from './chapter-reader.ts';
 import { actionsOfTask } from './chapter-text.ts';
 import { resultOf } from './essentials-tasks.ts';
@@ -54,14 +55,25 @@ const skips = repeats.flatMap(({ chapter, from, steps }) => {
   });
 });
 
-test.each(skips)('$chapter: skipping from $from to $to', async ({ chapter, from, skipped, to }) => {
-  const lesson = findLesson(chapter)!;
-  const session = await openSession({ lesson });
-  playUpTo(session, from, () => undefined);
-  const { steps } = lesson.words;
-  workThrough(
-    session,
-    steps.find(({ id }) => id === to)!,
-  );
-  expect(skipped.filter((id) => resultOf(session, id).state === 'passed')).toEqual([]);
+// CI takes the first skip of two chapters, which have different clusters.
+const inCi = ['wish', 'external'].map((lab) => skips.find(({ chapter }) => chapter === lab));
+const chosen = sampled(skips, {
+  ci: (skip) => inCi.includes(skip),
+  deep: 6,
+  name: ({ chapter }) => chapter,
 });
+
+test.each(chosen)(
+  '$chapter: skipping from $from to $to',
+  async ({ chapter, from, skipped, to }) => {
+    const lesson = findLesson(chapter)!;
+    const session = await openSession({ lesson });
+    playUpTo(session, from, () => undefined);
+    const { steps } = lesson.words;
+    workThrough(
+      session,
+      steps.find(({ id }) => id === to)!,
+    );
+    expect(skipped.filter((id) => resultOf(session, id).state === 'passed')).toEqual([]);
+  },
+);

@@ -78,6 +78,17 @@ const ALREADY_TRUE = ['build-stacked/network'];
 /** The steps that a quick reader passes during a failover, which has to end first. */
 const PASSED_EARLY = ['essentials-five-nodes/your-turn'];
 
+/** Steps of each kind. scenes.full.test.ts records every step's moment at Solve's pace. */
+const FAST_IN_CI = [
+  'essentials-control-plane/scheduler',
+  'essentials-worker-nodes/kubelet',
+  'essentials-stacked/leader-election',
+  'scheduler/fit',
+  'stacked/member',
+  ...ALREADY_TRUE,
+  ...PASSED_EARLY,
+];
+
 async function openAt(lesson: Lesson, id: string) {
   // With an empty solution, the solver stops once it has reached the starting state.
   const steps = lesson.words.steps.map((step) => ({ ...step, solution: [] }));
@@ -141,7 +152,8 @@ async function expectKeyMoment({ id, lab, lesson, step }: Case, pauseUs: number)
 
 describe('a step’s key moment is when its point became true', () => {
   const name = ({ lab }: Case): string => lab;
-  test.for(sampled(cases, { ci: () => true, name }))('$lab/$id, at a fast pace', (one) =>
+  const isFastInCi = ({ id, lab }: Case): boolean => FAST_IN_CI.includes(`${lab}/${id}`);
+  test.for(sampled(cases, { ci: isFastInCi, deep: 20, name }))('$lab/$id, at a fast pace', (one) =>
     expectKeyMoment(one, 0),
   );
 
@@ -183,25 +195,30 @@ test('a reader who is ahead of the failover gets the moment when it was over', a
   expect(levels).toEqual(['partial', 'up']);
 });
 
-test.each([
+const failovers: [lab: string, id: string, second: string][] = [
   ['essentials-external', 'external', 'cp-2'],
   ['essentials-five-nodes', 'your-turn', 'cp-4'],
-])('in %s, a quick reader’s key moment says that the API survived', async (lab, id, second) => {
-  const lesson = findLesson(lab)!;
-  const { log, session } = await openAt(lesson, id);
-  const faults = ['cp-1', second].map((machine) => ({ kind: 'power-off' as const, machine }));
-  perform(session, [...faults, 'kubectl scale deployment shop --replicas=3']);
-  // The write counts, even though the failover isn't over.
-  expect(session.checkSteps({ hasTimes: true })[0]!.tasksDoneUs).toHaveLength(2);
-  expect.soft(say(log.latest)).toContain(`still sends requests to cp-1 and ${second}.`);
-  perform(session, ['sleep 40']);
-  const [{ keyMoment }] = addKeyMoments(session, session.checkSteps({ hasTimes: true }), log) as [
-    StepResult,
-  ];
-  const scene = log.sceneAt(keyMoment!.atUs!);
-  expect(say(scene)).toMatch(/^The API still works without/);
-  expect(scene.cluster!.workloads.find(({ name }) => name === 'shop')!.ready).toBe(3);
-});
+];
+
+test.each(sampled(failovers, { ci: 1, name: ([lab]) => lab }))(
+  'in %s, a quick reader’s key moment says that the API survived',
+  async (lab, id, second) => {
+    const lesson = findLesson(lab)!;
+    const { log, session } = await openAt(lesson, id);
+    const faults = ['cp-1', second].map((machine) => ({ kind: 'power-off' as const, machine }));
+    perform(session, [...faults, 'kubectl scale deployment shop --replicas=3']);
+    // The write counts, even though the failover isn't over.
+    expect(session.checkSteps({ hasTimes: true })[0]!.tasksDoneUs).toHaveLength(2);
+    expect.soft(say(log.latest)).toContain(`still sends requests to cp-1 and ${second}.`);
+    perform(session, ['sleep 40']);
+    const [{ keyMoment }] = addKeyMoments(session, session.checkSteps({ hasTimes: true }), log) as [
+      StepResult,
+    ];
+    const scene = log.sceneAt(keyMoment!.atUs!);
+    expect(say(scene)).toMatch(/^The API still works without/);
+    expect(scene.cluster!.workloads.find(({ name }) => name === 'shop')!.ready).toBe(3);
+  },
+);
 
 describe('a reader who loses etcd straight after two control-plane nodes', () => {
   async function rush(pause: readonly string[]) {
@@ -234,23 +251,28 @@ describe('a reader who loses etcd straight after two control-plane nodes', () =>
   });
 });
 
-test.each([
-  ['external', 'etcd-1'],
+const recoveries: [lab: string, host: string][] = [
   ['stacked', 'cp-2'],
-])('the key moment of the recovery in /%s/ has no failing API server', async (lab, host) => {
-  const { log, readPoint, session } = await openAt(findLesson(lab)!, 'back');
-  perform(session, ['sleep 90', ...switchHosts('power-on', host)]);
-  // The cluster was healthy before the step's outage too.
-  expect(readPoint()).toEqual({ isShownNow: false });
-  perform(session, ['until kubectl get nodes; do sleep 1; done']);
-  // One API server is enough for the point, and the others come later.
-  expect(readPoint()).toEqual({ atUs: expect.any(Number), isShownNow: true });
-  perform(session, ['sleep 200']);
-  const scene = log.sceneAt(readPoint()!.atUs!);
-  const servers = select(scene, 'component', { name: 'kube-apiserver', isOn: true });
-  expect(servers.length).toBeGreaterThan(1);
-  expect(servers.filter(({ isWorking }) => !isWorking)).toEqual([]);
-});
+  ['external', 'etcd-1'],
+];
+
+test.each(sampled(recoveries, { ci: 1, name: ([lab]) => lab }))(
+  'the key moment of the recovery in /%s/ has no failing API server',
+  async (lab, host) => {
+    const { log, readPoint, session } = await openAt(findLesson(lab)!, 'back');
+    perform(session, ['sleep 90', ...switchHosts('power-on', host)]);
+    // The cluster was healthy before the step's outage too.
+    expect(readPoint()).toEqual({ isShownNow: false });
+    perform(session, ['until kubectl get nodes; do sleep 1; done']);
+    // One API server is enough for the point, and the others come later.
+    expect(readPoint()).toEqual({ atUs: expect.any(Number), isShownNow: true });
+    perform(session, ['sleep 200']);
+    const scene = log.sceneAt(readPoint()!.atUs!);
+    const servers = select(scene, 'component', { name: 'kube-apiserver', isOn: true });
+    expect(servers.length).toBeGreaterThan(1);
+    expect(servers.filter(({ isWorking }) => !isWorking)).toEqual([]);
+  },
+);
 
 describe('Your turn starts from a settled cluster', () => {
   function setUp(session: Session, onInput?: () => void): void {
