@@ -16,10 +16,42 @@ import type { ClientRequest } from '../../labs/observers/clients/client-shape.ts
 import { timeOf } from '../../src/demos/draw/layouts.ts';
 import { listStills, Playback } from '../../src/demos/play/playback.ts';
 import { demoFigure } from '../../src/figures/scenes/scenes.ts';
+import { sampled } from '../sampling.ts';
 import { replay, withoutSpeed } from './live-frames.ts';
 import { Wiretap } from './wiretap.ts';
 
 const isStepped = ({ panels }: Figure): boolean => hasSteps(panels[0]!.demo.draws);
+
+/**
+ * Together, these have every kind of dot, two panels, and both views with steps. The others differ
+ * in their cluster and controls, and lessons/scenes.full.test.ts records every figure again.
+ */
+const IN_CI = [
+  'front-page',
+  'stacked-or-external',
+  'stacked',
+  'kubelet-off',
+  'controllers-off',
+  'coredns-off',
+  'leader-election',
+  'operator',
+  'rule-stale',
+  'rule-quorum',
+  'rule-replicas',
+  'rule-fit',
+  'rule-restart',
+  'raft-partition',
+  'apply-without-scheduler',
+  'service-rules',
+];
+const chosen = sampled(figures, { ci: IN_CI, deep: 12, name: ({ id }) => id });
+
+test('the figures that CI plays have every kind of dot', () => {
+  const listKinds = (some: readonly Figure[]) =>
+    new Set(some.flatMap(({ panels }) => (panels[0]!.demo.draws as TrafficView).traffic));
+  const withDots = figures.filter((figure) => !isStepped(figure));
+  expect(listKinds(withDots.filter(({ id }) => IN_CI.includes(id)))).toEqual(listKinds(withDots));
+});
 
 /** A live run of one panel, with everything that it sent. */
 interface Tapped {
@@ -112,7 +144,7 @@ function expectRealDots(clip: Clip, panel: number, { sent, tap }: Tapped): void 
 }
 
 describe('a recording has the frames of a live run, and only dots that the kernel carried', () => {
-  test.each(figures.filter((figure) => !isStepped(figure)))('$id', async (figure) => {
+  test.each(chosen.filter((figure) => !isStepped(figure)))('$id', async (figure) => {
     const recording = await demoFigure(figure.id);
     const playback = new Playback(recording);
     const live: Tapped[] = [];
@@ -146,7 +178,7 @@ describe('a recording has the frames of a live run, and only dots that the kerne
 });
 
 describe('a recording has the steps of a live run', () => {
-  test.each(figures.filter(isStepped))('$id', async ({ id }) => {
+  test.each(chosen.filter(isStepped))('$id', async ({ id }) => {
     const recording = await demoFigure(id);
     const playback = new Playback(recording);
     const run = await openDemo(id);

@@ -1,6 +1,7 @@
 // Plays the demos about control plane failures, and checks what their pages say about them.
 import { describe, expect, test } from 'vitest';
 import { playControls } from '../../../labs/host/demo/figure.ts';
+import { sampled } from '../../sampling.ts';
 import { claimsOf, expectAboutHalf, expectSameInPlayground, open } from './play.ts';
 import { podsIn, shell, solve, use, watch } from './play.ts';
 import { findEtcdLeader } from '../../../labs/demos/etcd-split-brain.ts';
@@ -106,7 +107,7 @@ describe('Why does losing one of two control-plane nodes stop the cluster?', () 
     }
   });
 
-  test('four tolerate one too', async () => {
+  sampled(test)('four tolerate one too', async () => {
     const run = await open('four-nodes');
     says('The quorum rises to three, so the second failure still stops the API');
     expect(run.status.text).toContain('A quorum needs 3');
@@ -159,14 +160,14 @@ describe('Stacked or external etcd?', () => {
     expect(watch(run, 10).api).toBe(1);
   });
 
-  test('external etcd still needs its quorum', async () => {
+  sampled(test)('external etcd still needs its quorum', async () => {
     const run = await open('external-members');
     says('still survives the loss of only one of its three etcd members');
     solve(run, 2);
     expect(watch(run, 10).api).toBe(1);
   });
 
-  test('five stacked nodes survive two failures', async () => {
+  sampled(test)('five stacked nodes survive two failures', async () => {
     const run = await open('five-stacked');
     says('Five members have a quorum of three');
     says(`| Five stacked | ${countHosts(run)} | Any two hosts |`);
@@ -204,7 +205,7 @@ describe('Can a cluster survive with two zones or data centers?', () => {
     expect(run.status.text).toMatch(/^\*\*`kubectl` fails/);
   });
 
-  test('an even split can lose neither zone', async () => {
+  sampled(test)('an even split can lose neither zone', async () => {
     const run = await open('two-even-zones');
     says("now the cluster can't lose either zone");
     solve(run);

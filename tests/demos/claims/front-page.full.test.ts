@@ -4,6 +4,7 @@ import { frontPage } from '../../../labs/demos/front-page.ts';
 import { podsOf } from '../../../labs/demos/shop.ts';
 import type { DemoRun } from '../../../labs/host/demo/index.ts';
 import { playControls } from '../../../labs/host/demo/figure.ts';
+import { sampled } from '../../sampling.ts';
 import { expectAboutHalf, expectSameInPlayground, open, podsIn } from './play.ts';
 import { shell, use, watch } from './play.ts';
 
@@ -77,7 +78,7 @@ test('each sentence starts with a whole one, because the page gives that its own
   expect(texts.filter((text) => !/^\*\*[^*]+\.\*\* /.test(`${text}`))).toEqual([]);
 });
 
-test('a pod is replaced from any place that has one', async () => {
+sampled(test)('a pod is replaced from any place that has one', async () => {
   const run = await open('front-page');
   expect(run.status.disabled).toEqual(['worker-1/pod-2', 'worker-2/pod-2']);
   const { length } = run.session.record;
@@ -98,32 +99,35 @@ test('a pod is replaced from any place that has one', async () => {
   }
 });
 
-test('a dead worker’s pod is replaced on the other, and losing both stops the shop', async () => {
-  const run = await open('front-page');
-  use(run, 'worker-1');
-  says(run, /users see errors/);
-  expectAboutHalf(watch(run, 40).app);
-  watch(run, 25);
-  says(run, /avoids the dead worker/);
-  expect(watch(run, 20)).toEqual({ api: 0, app: 0 });
-  watch(run, 250);
-  expect(nodesOf(run), 'before the five minutes are over').toEqual(['worker-2']);
-  watch(run, 40);
-  says(run, /other worker runs the whole shop/);
-  expect(nodesOf(run)).toEqual(['worker-2', 'worker-2']);
-  expectReplaced(run, 'worker-2', 2);
+sampled(test)(
+  'a dead worker’s pod is replaced on the other, and losing both stops the shop',
+  async () => {
+    const run = await open('front-page');
+    use(run, 'worker-1');
+    says(run, /users see errors/);
+    expectAboutHalf(watch(run, 40).app);
+    watch(run, 25);
+    says(run, /avoids the dead worker/);
+    expect(watch(run, 20)).toEqual({ api: 0, app: 0 });
+    watch(run, 250);
+    expect(nodesOf(run), 'before the five minutes are over').toEqual(['worker-2']);
+    watch(run, 40);
+    says(run, /other worker runs the whole shop/);
+    expect(nodesOf(run)).toEqual(['worker-2', 'worker-2']);
+    expectReplaced(run, 'worker-2', 2);
 
-  use(run, 'worker-2');
-  says(run, /shop is down/);
-  watch(run, 1);
-  expect(watch(run, 10)).toEqual({ api: 0, app: 1 });
-  playControls(run, 'worker-2', 'worker-1');
-  says(run, /Everything works/);
-  expect(watch(run, 10)).toEqual({ api: 0, app: 0 });
-  expect(nodesOf(run), 'pods don’t move back').toEqual(['worker-2', 'worker-2']);
-});
+    use(run, 'worker-2');
+    says(run, /shop is down/);
+    watch(run, 1);
+    expect(watch(run, 10)).toEqual({ api: 0, app: 1 });
+    playControls(run, 'worker-2', 'worker-1');
+    says(run, /Everything works/);
+    expect(watch(run, 10)).toEqual({ api: 0, app: 0 });
+    expect(nodesOf(run), 'pods don’t move back').toEqual(['worker-2', 'worker-2']);
+  },
+);
 
-test('without a quorum, nothing stops traffic to a dead worker', async () => {
+sampled(test)('without a quorum, nothing stops traffic to a dead worker', async () => {
   const run = await open('front-page');
   for (const host of ['cp-1', 'cp-2', 'worker-2']) use(run, host);
   watch(run, 60);

@@ -1,4 +1,5 @@
 // Each change on offer causes its damage, which the same experiment doesn't with the original rule.
+// Where CI leaves one out, rules-essay.full.test.ts finds the same damage in its recording.
 import { expect, test } from 'vitest';
 import { runPreloaded } from '../../../labs/cluster/kernel/index.ts';
 import { findFigure } from '../../../labs/demos/index.ts';
@@ -14,6 +15,7 @@ import { readRuleFiles } from '../../../labs/rules/files.ts';
 import { drawTraffic } from '../../../src/diagram/traffic/index.ts';
 import { DemoPage } from '../demo-page.ts';
 import { replay } from '../live-frames.ts';
+import { sampled } from '../../sampling.ts';
 import { claimsOfPage, open, podsIn, shell, use, watch } from './play.ts';
 
 function play(run: DemoRun, control: string, seconds: number): void {
@@ -96,18 +98,21 @@ test('a quorum of one saves two prices, and a repaired network doesn’t reconci
   expect(shell(run, read).output).toMatch(/^52\s*$/m);
 });
 
-test('always taking the Lease makes three leaders, which create too many pods', async () => {
-  const run = await open('rule-lease');
-  const countLeaders = (): number =>
-    select(run.state.scene, 'component', { name: 'kube-controller-manager', role: 'leader' })
-      .length;
-  play(run, 'scale', 5);
-  expect([countLeaders(), count(run, 'created')]).toEqual([1, 3]);
-  play(run, 'change', 8);
-  play(run, 'scale', 5);
-  expect(countLeaders()).toBe(3);
-  expect(count(run, 'created')).toBeGreaterThan(5);
-});
+sampled(test)(
+  'always taking the Lease makes three leaders, which create too many pods',
+  async () => {
+    const run = await open('rule-lease');
+    const countLeaders = (): number =>
+      select(run.state.scene, 'component', { name: 'kube-controller-manager', role: 'leader' })
+        .length;
+    play(run, 'scale', 5);
+    expect([countLeaders(), count(run, 'created')]).toEqual([1, 3]);
+    play(run, 'change', 8);
+    play(run, 'scale', 5);
+    expect(countLeaders()).toBe(3);
+    expect(count(run, 'created')).toBeGreaterThan(5);
+  },
+);
 
 test('the trial of the Lease times a takeover, which follows the edit', async () => {
   claimsOfPage('rules')('try sinceRenewal >= 5. The button then stops the leader');
@@ -129,7 +134,7 @@ test('the trial of the Lease times a takeover, which follows the edit', async ()
   }
 });
 
-test('counting only ready pods creates a surplus', async () => {
+sampled(test)('counting only ready pods creates a surplus', async () => {
   const run = await open('rule-replicas');
   play(run, 'delete', 5);
   expect([count(run, 'created'), count(run, 'deleted')]).toEqual([2, 0]);
@@ -139,7 +144,7 @@ test('counting only ready pods creates a surplus', async () => {
   expect(count(run, 'deleted')).toBe(count(run, 'created') - 2);
 });
 
-test('making every pod fit leaves it to the kubelet to reject them', async () => {
+sampled(test)('making every pod fit leaves it to the kubelet to reject them', async () => {
   const run = await open('rule-fit');
   const countFailed = (): number =>
     podsIn(run).filter(({ status }) => status === 'OutOfcpu').length;
@@ -154,7 +159,7 @@ test('making every pod fit leaves it to the kubelet to reject them', async () =>
   expect(count(run, 'rejected')).toBe(countFailed());
 });
 
-test('restarting without a wait restarts a crashing container every second', async () => {
+sampled(test)('restarting without a wait restarts a crashing container every second', async () => {
   const run = await open('rule-restart');
   play(run, 'crash', 20);
   expect([count(run, 'restarted'), podsIn(run)[0]!.restarts]).toEqual([2, 2]);
@@ -164,7 +169,7 @@ test('restarting without a wait restarts a crashing container every second', asy
   expect(count(run, 'restarted')).toBe(podsIn(run)[0]!.restarts);
 });
 
-test('including unready pods sends users to one that returns errors', async () => {
+sampled(test)('including unready pods sends users to one that returns errors', async () => {
   const run = await open('rule-endpoints');
   play(run, 'break', 14);
   expect(watch(run, 10).app).toBe(0);
@@ -172,7 +177,7 @@ test('including unready pods sends users to one that returns errors', async () =
   expect(watch(run, 10).app).toBeGreaterThan(0.1);
 });
 
-test('giving up after 4 seconds marks a healthy node NotReady', async () => {
+sampled(test)('giving up after 4 seconds marks a healthy node NotReady', async () => {
   const run = await open('rule-lost');
   play(run, 'off', 60);
   expect(select(run.state.scene, 'node', { isReady: false })).toMatchObject([{ name: 'worker-2' }]);

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { playControls } from '../../../labs/host/demo/figure.ts';
 import type { DemoRun } from '../../../labs/host/demo/index.ts';
+import { sampled } from '../../sampling.ts';
 import { claimsOfPage, open, shell, use, watch } from './play.ts';
 
 const claims = claimsOfPage('external');
@@ -41,22 +42,25 @@ test('one stopped member costs only the stacked cluster an API server, and two s
   }
 });
 
-test('losing two control-plane nodes breaks stacked etcd, but not external etcd', async () => {
-  const [stacked, external] = await openBoth();
-  expect(countErrors(stacked, 'node-1', 'node-2')).toBe(60);
-  expect(watch(stacked, 10)).toEqual(FAILS);
-  expect(etcdOf(stacked)).toEqual({ members: 3, available: 1, needed: 2, hasQuorum: false });
+sampled(test)(
+  'losing two control-plane nodes breaks stacked etcd, but not external etcd',
+  async () => {
+    const [stacked, external] = await openBoth();
+    expect(countErrors(stacked, 'node-1', 'node-2')).toBe(60);
+    expect(watch(stacked, 10)).toEqual(FAILS);
+    expect(etcdOf(stacked)).toEqual({ members: 3, available: 1, needed: 2, hasQuorum: false });
 
-  const errors = countErrors(external, 'node-1', 'node-2');
-  expect(errors).toBeGreaterThan(0);
-  expect(errors).toBeLessThan(20);
-  expect(watch(external, 45)).toEqual(WORKS);
-  expect(etcdOf(external)).toEqual({ members: 3, available: 3, needed: 2, hasQuorum: true });
-  const notReady = external.state.scene.cluster!.nodes.filter(({ isReady }) => !isReady);
-  expect(notReady.map(({ name }) => name)).toEqual(['cp-1', 'cp-2']);
-});
+    const errors = countErrors(external, 'node-1', 'node-2');
+    expect(errors).toBeGreaterThan(0);
+    expect(errors).toBeLessThan(20);
+    expect(watch(external, 45)).toEqual(WORKS);
+    expect(etcdOf(external)).toEqual({ members: 3, available: 3, needed: 2, hasQuorum: true });
+    const notReady = external.state.scene.cluster!.nodes.filter(({ isReady }) => !isReady);
+    expect(notReady.map(({ name }) => name)).toEqual(['cp-1', 'cp-2']);
+  },
+);
 
-test('both survive one node or two API servers, but not their load balancer', async () => {
+sampled(test)('both survive one node or two API servers, but not their load balancer', async () => {
   for (const run of await openBoth()) {
     for (const controls of [['node-1'], ['api-1', 'api-2']]) {
       expect(countErrors(run, ...controls)).toBeGreaterThan(0);
