@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { packed } from '../../command/site.mjs';
 import { teamFolder } from '../../src/curriculum/team-folder.ts';
 import { copyKept, upgradeLabs } from '../../tests/team/upgrade.ts';
-import { hasTeam, printFailures, runChecks, runInTurn } from './checks.ts';
+import { hasTeam, printFailures, runChecks } from './checks.ts';
 
 const keptCopy = upgradeLabs(copyKept());
 const site = mkdtempSync(join(tmpdir(), 'quorate-check-'));
@@ -26,7 +26,7 @@ const build = [
 // The slow rules read only the source, so CI needn't run them both here and in the full set.
 const hasSlowRules = !process.argv.includes('--before-full-tests');
 
-const results = [...(await runInTurn(build, env)), ...(await runChecks({ env, hasSlowRules }))];
+const results = await runChecks({ build, env, hasSlowRules });
 for (const folder of [site, packed, keptCopy]) rmSync(folder, { recursive: true, force: true });
 
 printFailures(results);

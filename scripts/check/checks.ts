@@ -60,19 +60,33 @@ const onSource: readonly Check[] = [
   },
 ];
 
-/** Runs every check, two at a time. The site must be built. */
-export async function runChecks({ env = {}, hasSlowRules = true } = {}): Promise<CheckResult[]> {
+interface CheckOptions {
+  /** The commands that build the site. Without any, it must be built already. */
+  readonly build?: readonly Check[];
+  readonly env?: Readonly<Record<string, string>>;
+  readonly hasSlowRules?: boolean;
+}
+
+/** Runs every check, two at a time. A build uses one core, so the source is checked beside it. */
+export async function runChecks(options: CheckOptions = {}): Promise<CheckResult[]> {
+  const { build = [], env = {}, hasSlowRules = true } = options;
   const skipped = hasSlowRules ? [] : ['--project=quick*'];
   const rules = {
     name: 'project rules',
     args: ['node_modules/vitest/vitest.mjs', 'run', 'tests/tidy', ...skipped],
   };
-  const lists = [onBuild, [...onSource, rules]];
-  return (await Promise.all(lists.map((list) => runInTurn(list, env)))).flat();
+  // Both lanes read one iterator, so whichever is free takes the next check.
+  const afterBuild = [...onBuild, rules].values();
+  const built = runInTurn(build, env);
+  const lanes = [built, runInTurn(onSource, env)].map(async (first) => {
+    await Promise.all([first, built]);
+    return [...(await first), ...(await runInTurn(afterBuild, env))];
+  });
+  return (await Promise.all(lanes)).flat();
 }
 
-export async function runInTurn(
-  checks: readonly Check[],
+async function runInTurn(
+  checks: Iterable<Check>,
   variables: Readonly<Record<string, string>>,
 ): Promise<CheckResult[]> {
   const env = { ...variables, ...(process.stdout.isTTY && { FORCE_COLOR: '1' }) };
