@@ -32,7 +32,7 @@ const beforehand: Record<string, string[]> = {
   ],
 };
 
-// Three published rehearsals include a reboot, so CI leaves out the other starting states.
+// Published rehearsals include a reboot, so CI leaves out the other starting states.
 const otherStates = listProcedures()
   .filter(({ label, page }) => label !== undefined && page !== 'designer')
   .map(({ name, read: readProcedure }) => ({ name, text: readProcedure().text }))
@@ -55,8 +55,12 @@ test(
 );
 
 const published = [...readRehearsals(), ...readChangeRehearsals()];
-const rehearsals = [...published, ...otherStates];
-const chosen = sampled(rehearsals, { ci: published.length, deep: 11 });
+/** In CI, runbooks.full.test.ts follows the same runbooks on the same layout. */
+const REPEATS = new Set(['recover-from-nospace', 'recover-from-one-member', 'restore-etcd']);
+const chosen = [
+  ...sampled(published, { ci: ({ name }) => !REPEATS.has(name) }),
+  ...sampled(otherStates, { deep: 9 }),
+];
 
 test.each(chosen)(
   'the rehearsal $name passes',

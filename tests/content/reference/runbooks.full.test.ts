@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { sampled } from '../../sampling.ts';
 import {
   backUpAndDiverge,
   cleanUpRestore,
@@ -165,8 +166,11 @@ function recoverFromNospace(cluster: RunbookCluster, isQuotaRaised: boolean): vo
   expectHealthy(cluster);
 }
 
+const layouts: readonly Layout[] = ['stacked', 'external systemd', 'external static pods'];
+
+// In CI, lost-members.full.test.ts restores etcd on both external layouts.
 // The tests of one layout share a cluster, and each leaves it healthy for the next.
-describe.each<Layout>(['stacked', 'external systemd', 'external static pods'])(
+describe.each(sampled(layouts, { ci: ['stacked'], deep: 1 }))(
   'the runbooks for the etcd layout "%s"',
   (layout) => {
     let cluster: RunbookCluster;
