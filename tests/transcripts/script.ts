@@ -21,12 +21,20 @@ export function render(text: string, run: RunLine): string {
     .join('\n');
 }
 
-/** Defines a test for each `.txt` file in a folder, each with a fresh runner from `driver`. */
-export function testTranscripts(title: string, folder: URL, driver: () => RunLine): void {
+/**
+ * Defines a test for each `.txt` file in a folder, each with a fresh runner from `driver`.
+ * @param choose picks the files to compare. An update rewrites all of them.
+ */
+export function testTranscripts(
+  title: string,
+  folder: URL,
+  driver: () => RunLine,
+  choose = (names: string[]): string[] => names,
+): void {
   const isUpdate = process.env['UPDATE_TRANSCRIPTS'] === '1';
   const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
   describe(title, () => {
-    test.each(names)('%s replays with the same output', (name) => {
+    test.each(isUpdate ? names : choose(names))('%s replays with the same output', (name) => {
       const file = new URL(name, folder);
       const text = readFileSync(file, 'utf8');
       const rendered = render(text, driver());

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { sampled } from '../../sampling.ts';
 import { layouts, readMatrix, simulate } from './failure-matrix.ts';
 
-test.each(Object.keys(layouts))(
+test.each(sampled(Object.keys(layouts), { ci: ['3 stacked'], deep: 1 }))(
   'the failure matrix’s column "%s" matches the simulator',
   (column) => {
     const published = readMatrix()[column]!;

@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { findingsOf, idOf, type Finding } from '../../../labs/designer/findings.ts';
 import type { Drill } from '../../../labs/designer/results.ts';
 import { runFailureInNode } from '../../../labs/drill/run-in-node.ts';
+import { sampled } from '../../sampling.ts';
 import { read } from '../inputs.ts';
 import { apart, budget, containersWith, deployment, designWith, explore } from './explore.ts';
 import { HOST, object, required, spreading, statefulSet, workload, ZONE } from './explore.ts';
@@ -306,7 +307,7 @@ describe('a change to the manifests', () => {
 describe('a change to the design', () => {
   const big = (name: string, replicas: number): object =>
     deployment(name, replicas, containersWith('1500m'));
-  test.for([
+  const changes = [
     // One more worker would go to zone-a, and be lost with it.
     [
       'zone:room',
@@ -330,13 +331,16 @@ describe('a change to the design', () => {
         big('other', 2),
       ],
     ],
-  ] as const)('removes %s, and leaves no finding', ([id, advice, design, objects]) => {
+  ] as const;
+  const chosen = sampled(changes, { ci: ([id]) => id.startsWith('zone:'), deep: 1 });
+
+  test.for(chosen)('removes %s, and leaves no finding', ([id, advice, design, objects]) => {
     const finding = findingsOf(explore(design, objects)).find((one) => idOf(one) === id);
     expect(finding?.advice).toMatch(advice);
     expect(findingsOf(explore(finding!.design!, objects)).map(idOf)).toEqual([]);
   });
 
-  test('gives way to lower requests when no design has room', () => {
+  sampled(test)('gives way to lower requests when no design has room', () => {
     const find = (cpu: string): Finding[] =>
       findingsOf(explore(designWith(9, 0, 128), [deployment('web', 9, containersWith(cpu))]));
     expect(find('100')).toMatchObject([{ advice: 'Use larger workers, or lower the requests.' }]);
@@ -355,7 +359,7 @@ describe('a change to the design', () => {
     expect(findingsOf(explore(finding!.design!, fixed)).map(idOf)).toEqual([]);
   });
 
-  test('unblocks a drain that waits for a replica with nowhere to go', async () => {
+  sampled(test)('unblocks a drain that waits for a replica with nowhere to go', async () => {
     const objects = [
       deployment('web', 6, containersWith('800m')),
       budget('web', { maxUnavailable: 1 }),

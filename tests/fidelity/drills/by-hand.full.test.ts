@@ -12,6 +12,7 @@ import { observeCluster } from '../../../labs/observers/state/index.ts';
 import { applyFault } from '../../../labs/topology/apply-fault.ts';
 import type { Fault } from '../../../labs/topology/fault.ts';
 import { withSetup } from '../../../labs/topology/spec.ts';
+import { sampled } from '../../sampling.ts';
 import { externalBuild, stackedBuild } from './by-hand.ts';
 
 /** The etcd leader and the timing of health checks differ between any two clusters. */
@@ -58,12 +59,14 @@ async function measure(lesson: Lesson, faults: readonly Fault[]) {
   };
 }
 
-test.each<[keyof typeof LAYOUTS, string, Fault[], boolean]>([
+const losses: [keyof typeof LAYOUTS, string, Fault[], boolean][] = [
   ['stacked', 'one node', powerOff('cp-1'), true],
   ['stacked', 'two members', stopEtcd('cp-1', 'cp-2'), false],
   ['external', 'two nodes', powerOff('cp-1', 'cp-2'), true],
   ['external', 'two members', stopEtcd('etcd-1', 'etcd-2'), false],
-])(
+];
+
+test.each(sampled(losses, { ci: 1, deep: 1 }))(
   'a kubeadm-built cluster with %s etcd handles the loss of %s like a prebuilt one',
   async (layout, _, faults, keepsServing) => {
     const { empty, lines, prebuilt: name } = LAYOUTS[layout];

@@ -6,7 +6,11 @@ import { RECORDINGS, type Recording } from './recording.ts';
 import { replay } from './replay.ts';
 
 const names = readdirSync(RECORDINGS).map((file) => file.replace(/\.json$/, ''));
-const chosen = sampled(names, { ci: (_, at) => at % 2 === 0 });
+// CI replays each kind of recording: components, a topology, Essentials and an incident.
+const chosen = sampled(names, {
+  ci: ['apiserver', 'etcd', 'stacked', 'essentials-stacked', 'incident-pods-pending'],
+  deep: 13,
+});
 
 test.each(chosen)('%s has a real cluster’s outcomes, errors and durations', (name) => {
   const recording = JSON.parse(readFileSync(`${RECORDINGS}/${name}.json`, 'utf8')) as Recording;

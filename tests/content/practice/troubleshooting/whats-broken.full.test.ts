@@ -1,6 +1,7 @@
 // Follows the questions of "What's broken?" through outages, by the output of the page's commands.
 import { expect, test } from 'vitest';
 import { problems } from '../../../../content/practice/troubleshooting/index.ts';
+import { sampled } from '../../../sampling.ts';
 import { PlaygroundShell } from '../../reference/playground-shell.ts';
 import { followQuestions, questions, type Complaint } from './whats-broken.ts';
 
@@ -124,7 +125,18 @@ const outages: readonly Outage[] = [
   },
 ];
 
-test.each(outages)('$name leads to $leadsTo', ({ complaint, hosts, leadsTo, setup, topology }) => {
+/** An outage of the client, a node, a Service, the load balancer, etcd and a controller. */
+const IN_CI = [
+  'unauthorized',
+  'node-not-ready',
+  'service-connection-refused',
+  'kubectl’s connection refused by a stopped load balancer',
+  'two of three control-plane nodes off',
+  'a stopped controller manager',
+];
+const chosen = sampled(outages, { ci: IN_CI, deep: 6, name: ({ name }) => name });
+
+test.each(chosen)('$name leads to $leadsTo', ({ complaint, hosts, leadsTo, setup, topology }) => {
   const shell = new PlaygroundShell(topology);
   for (const line of setup) {
     if (line.startsWith('! ')) shell.apply(line.slice(2));
