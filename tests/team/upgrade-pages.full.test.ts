@@ -58,10 +58,21 @@ const pages = RELEASES.flatMap((release) =>
 const todays = new Set(readChapters().map(({ actions, lab }) => JSON.stringify([lab, actions])));
 const differs = ({ actions, lab }: Chapter): boolean => !todays.has(JSON.stringify([lab, actions]));
 
+const incompleteSteps = ({ file, lab }: Chapter): readonly string[] =>
+  INCOMPLETE[`${file} ${lab}`] ?? [];
+
+/** Pages with the same tags and the same expected result make the same run, so they share it. */
+const runs = new Map<string, Chapter[]>();
 for (const page of pages.filter(differs)) {
-  test(`${page.file} passes on the lab ${page.lab}`, async () => {
+  const key = JSON.stringify([{ ...page, file: '', name: '' }, incompleteSteps(page)]);
+  runs.set(key, [...(runs.get(key) ?? []), page]);
+}
+
+for (const same of runs.values()) {
+  const page = same[0]!;
+  test(`${same.map(({ file }) => file).join(' = ')} passes on the lab ${page.lab}`, async () => {
     expect(page.markedSteps).not.toEqual([]);
-    const named = INCOMPLETE[`${page.file} ${page.lab}`] ?? [];
+    const named = incompleteSteps(page);
     expect(await findPageFaults(page, 0)).toEqual(
       named.map((id) => expect.stringContaining(`Step '${id}' is not done by then. Its task `)),
     );
