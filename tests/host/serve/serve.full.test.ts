@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { SECOND } from '../../../labs/cluster/kernel/index.ts';
 import { checkKubeconfigPath } from '../../../labs/host/serve/index.ts';
 import { describeApi } from '../../../labs/host/serve/openapi.ts';
 import { decodeProtobuf } from '../../../labs/host/serve/protobuf.ts';
@@ -69,6 +70,7 @@ describe('a lab whose API is served', () => {
     const [first, second] = [lab.accessTo('cp-1'), lab.accessTo('cp-2')];
     const unit = 'kube-apiserver';
     lab.ask({ type: 'fault', fault: { kind: 'stop', machine: 'cp-1', unit } });
+    lab.ask({ type: 'skip', byUs: 30 * SECOND });
     await vi.waitFor(
       () => expect(fetchPage(first, '/livez')).rejects.toThrow('ECONNREFUSED'),
       WAIT_OPTIONS,
@@ -79,6 +81,7 @@ describe('a lab whose API is served', () => {
       WAIT_OPTIONS,
     );
     lab.ask({ type: 'fault', fault: { kind: 'start', machine: 'cp-1', unit } });
+    lab.ask({ type: 'skip', byUs: 30 * SECOND });
     await vi.waitFor(
       () => expect(fetchPage(first, '/livez')).resolves.toMatchObject({ status: 200 }),
       WAIT_OPTIONS,
