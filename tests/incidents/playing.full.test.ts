@@ -7,6 +7,7 @@ import { LabServer } from '../../labs/host/server/lab-server.ts';
 import { findIncident } from '../../labs/incidents/index.ts';
 import { standardShortcuts } from '../../labs/incidents/standard-checks.ts';
 import { TTY_COLUMNS } from '../../src/lab/terminal/line-wrapper.ts';
+import { sampled } from '../sampling.ts';
 import { fetchPage, ServedLab } from '../host/serve/served-lab.ts';
 import { Attempt } from './attempt.ts';
 
@@ -64,37 +65,42 @@ test('a check that reboots the reader’s host still prints its verdict, once', 
   expect(attempt.type('; incident check').output.match(/Resolved\./g)).toHaveLength(1);
 });
 
-test('after a relapse, the verdict says to repair the fault again, not to wait', async () => {
-  const attempt = await open();
-  attempt.apply(['ssh worker-1 systemctl start kubelet']);
-  expect(attempt.check()).toMatch(/^relapsed: The fault came back after rebooting.*Repair it.*ssh/);
-  attempt.apply(['ssh worker-1 systemctl enable kubelet']);
-  attempt.check();
-  attempt.check();
-  expect(attempt.run.status.check).toMatchObject({
-    state: 'failed',
-    message: expect.stringMatching(/repair it again\.$/),
-  });
+sampled(test)(
+  'after a relapse, the verdict says to repair the fault again, not to wait',
+  async () => {
+    const attempt = await open();
+    attempt.apply(['ssh worker-1 systemctl start kubelet']);
+    expect(attempt.check()).toMatch(
+      /^relapsed: The fault came back after rebooting.*Repair it.*ssh/,
+    );
+    attempt.apply(['ssh worker-1 systemctl enable kubelet']);
+    attempt.check();
+    attempt.check();
+    expect(attempt.run.status.check).toMatchObject({
+      state: 'failed',
+      message: expect.stringMatching(/repair it again\.$/),
+    });
 
-  attempt.type('ssh worker-1\nsystemctl start kubelet\nexit');
-  attempt.wait(180);
-  const texts = attempt.run.timeline.map(({ text }) => text);
-  const outage = [expect.stringContaining('start failing'), 'Customer requests succeed again.'];
-  expect(texts.filter((text) => text.startsWith('Customer'))).toEqual([...outage, ...outage]);
-  expect(texts).toContain('systemctl start kubelet');
-  expect(texts).not.toContain('ssh worker-1');
+    attempt.type('ssh worker-1\nsystemctl start kubelet\nexit');
+    attempt.wait(180);
+    const texts = attempt.run.timeline.map(({ text }) => text);
+    const outage = [expect.stringContaining('start failing'), 'Customer requests succeed again.'];
+    expect(texts.filter((text) => text.startsWith('Customer'))).toEqual([...outage, ...outage]);
+    expect(texts).toContain('systemctl start kubelet');
+    expect(texts).not.toContain('ssh worker-1');
 
-  // Neither the incident's outage nor the relapse was the reader's doing, but the next one is.
-  expect(attempt.run.setbacks.downtimeSeconds).toEqual({ customers: 0, api: 0 });
-  attempt.apply([
-    'kubectl scale deploy shop --replicas=0; sleep 20',
-    'kubectl scale deploy shop --replicas=2',
-  ]);
-  const result =
-    /with no hints in the terminal\. You had 3 failed checks, and caused 2\d s of customer/;
-  expect(attempt.type('incident check', TTY_COLUMNS).output).toMatch(result);
-  expect(attempt.type('incident debrief').output).toMatch(result);
-});
+    // Neither the incident's outage nor the relapse was the reader's doing, but the next one is.
+    expect(attempt.run.setbacks.downtimeSeconds).toEqual({ customers: 0, api: 0 });
+    attempt.apply([
+      'kubectl scale deploy shop --replicas=0; sleep 20',
+      'kubectl scale deploy shop --replicas=2',
+    ]);
+    const result =
+      /with no hints in the terminal\. You had 3 failed checks, and caused 2\d s of customer/;
+    expect(attempt.type('incident check', TTY_COLUMNS).output).toMatch(result);
+    expect(attempt.type('incident debrief').output).toMatch(result);
+  },
+);
 
 test('a check ignores the reader’s kubeconfig, survives Ctrl-C, and replays', async () => {
   const attempt = await open();

@@ -57,14 +57,19 @@ const variants = allCauses.flatMap((cause) => {
 });
 
 const withEveryVerdict = [
-  'incident/node-not-ready/kubelet-disabled/worker-2',
-  'incident/kubectl-fails-at-random/no-check/cp-3',
-  'incident/pods-evicted/disk-full/worker-2',
+  'incident/node-not-ready/kubelet-disabled/worker-2: stays broken',
+  'incident/node-not-ready/kubelet-disabled/worker-2: wrong fix number 1 ',
+  'incident/kubectl-fails-at-random/no-check/cp-3: wrong fix number 1 ',
+  'incident/pods-evicted/disk-full/worker-2: wrong fix number 1 ',
+  'incident/pods-evicted/disk-full/worker-2: alternative fix number 1 ',
 ];
-const chosen = sampled(variants, { ci: withEveryVerdict, deep: 60, name: ({ name }) => name });
+const isInCi = ({ name, title }: (typeof variants)[number]): boolean =>
+  withEveryVerdict.some((start) => `${name}: ${title}`.startsWith(start));
+const chosen = sampled(variants, { ci: isInCi, deep: 60, name: ({ name }) => name });
 
 test('the fixes that CI tries get every kind of verdict', () => {
-  const inCi = variants.filter(({ name }) => withEveryVerdict.includes(name));
+  const inCi = variants.filter(isInCi);
+  expect(inCi).toHaveLength(withEveryVerdict.length);
   const verdicts = new Set(inCi.flatMap(({ verdict }) => verdict ?? []));
   expect(verdicts).toEqual(new Set(['failed', 'refused', 'relapsed', 'passed']));
 });

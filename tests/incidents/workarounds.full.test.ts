@@ -8,6 +8,7 @@ import {
   type Snapshot,
 } from '../../labs/host/incident/side-effects/workarounds/snapshot.ts';
 import { findIncident } from '../../labs/incidents/index.ts';
+import { sampled } from '../sampling.ts';
 import { Attempt, codeFor } from './attempt.ts';
 import {
   add,
@@ -298,22 +299,30 @@ test.each([
   120_000,
 );
 
-test('a background loop is refused until it’s stopped', async () => {
-  const incident = findIncident('one-worker-answers')!;
-  const attempt = await Attempt.open(incident, codeFor(incident, 0));
-  const label = 'kubectl label nodes --all example.com/edge=true --overwrite';
-  attempt.apply([`while true; do ${label}; sleep 600; done > /dev/null &`]);
-  expect(attempt.check()).toMatch(/^refused: A loop on `workstation`/);
-  attempt.apply(['kill %1']);
-  expect(attempt.check()).toMatch(/^passed: /);
-}, 120_000);
+sampled(test)(
+  'a background loop is refused until it’s stopped',
+  async () => {
+    const incident = findIncident('one-worker-answers')!;
+    const attempt = await Attempt.open(incident, codeFor(incident, 0));
+    const label = 'kubectl label nodes --all example.com/edge=true --overwrite';
+    attempt.apply([`while true; do ${label}; sleep 600; done > /dev/null &`]);
+    expect(attempt.check()).toMatch(/^refused: A loop on `workstation`/);
+    attempt.apply(['kill %1']);
+    expect(attempt.check()).toMatch(/^passed: /);
+  },
+  120_000,
+);
 
-test('a budget that selects no pods is refused as unprotective, not as blocking', async () => {
-  const incident = findIncident('drain-stuck')!;
-  const attempt = await Attempt.open(incident, codeFor(incident, 0));
-  attempt.apply([
-    ...incident.causes[0]!.fix,
-    `kubectl patch pdb shop -p 'spec: {selector: {matchLabels: {app: none}}}'`,
-  ]);
-  expect(attempt.check()).toMatch(/^refused: Nothing keeps two/);
-}, 120_000);
+sampled(test)(
+  'a budget that selects no pods is refused as unprotective, not as blocking',
+  async () => {
+    const incident = findIncident('drain-stuck')!;
+    const attempt = await Attempt.open(incident, codeFor(incident, 0));
+    attempt.apply([
+      ...incident.causes[0]!.fix,
+      `kubectl patch pdb shop -p 'spec: {selector: {matchLabels: {app: none}}}'`,
+    ]);
+    expect(attempt.check()).toMatch(/^refused: Nothing keeps two/);
+  },
+  120_000,
+);
