@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { REWORD, words as operator } from '../../labs/lessons/write-operator/steps.ts';
 import { words as scheduler } from '../../labs/lessons/write-scheduler/steps.ts';
+import { sampled } from '../sampling.ts';
 import { ContainerExercise, ServedExercise } from './real-node-lab.ts';
 
 const apply = (name: string): string => `kubectl apply -f scheduler-tests/${name}.yaml`;
@@ -11,7 +12,11 @@ describe.concurrent.each([
   ['against --serve', ServedExercise],
   ['in a WebContainer', ContainerExercise],
 ])('when run %s', (_, Lab) => {
-  test('the reference scheduler passes every step', async ({ onTestFinished }) => {
+  // CI runs each solution once, and each host once.
+  const testScheduler = Lab === ServedExercise ? test : sampled(test);
+  const testOperator = Lab === ServedExercise ? sampled(test) : test;
+
+  testScheduler('the reference scheduler passes every step', async ({ onTestFinished }) => {
     const lab = new Lab(onTestFinished);
     await lab.open(scheduler.id);
     const binding = '/api/v1/namespaces/default/pods/hello/binding';
@@ -40,7 +45,7 @@ describe.concurrent.each([
     expect(await lab.quit(), 'with the program still connected').toBe(0);
   });
 
-  test('the reference operator passes every step', async ({ onTestFinished }) => {
+  testOperator('the reference operator passes every step', async ({ onTestFinished }) => {
     const lab = new Lab(onTestFinished);
     await lab.open(operator.id);
     await lab.run(operator.steps[0]!.solution.join('; '));

@@ -114,7 +114,7 @@ describe('a record', () => {
 
 describe('in another build with twice the network latency', () => {
   const chosen = sampled(lessons, {
-    ci: (_, at) => at % 6 === 0,
+    ci: ['quorum', 'rollouts'],
     deep: 6,
     name: ({ words }) => words.id,
   });

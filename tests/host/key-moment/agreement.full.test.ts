@@ -8,6 +8,7 @@ import type { RecordedMoment } from '../../../labs/host/protocol/step-scene.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
 import { holdAll } from '../../../labs/observers/account/facts.ts';
 import { keyMomentOf } from '../../../src/figures/scenes/scenes.ts';
+import { sampled } from '../../sampling.ts';
 import { LabHarness } from '../lab-harness.ts';
 
 const POLL_MS = 500;
@@ -40,7 +41,7 @@ function findLiveUs({ inputs, scene }: RecordedMoment, lab: LabHarness): number 
   return live[first + recorded.length - 1]!.atUs + scene.atUs - recorded.at(-1)!.atUs;
 }
 
-test.each(['quorum', 'essentials-control-plane', 'proxy'])(
+test.each(sampled(['quorum', 'proxy', 'essentials-control-plane'], { ci: 2 }))(
   'the live key moments of %s agree with the recorded ones',
   async (lesson) => {
     const { declared, words } = findLesson(lesson)!;

@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { chooseByShortName } from '../../../labs/host/node/incidents.ts';
 import { readPromptCommand } from '../../../labs/host/node/prompt.ts';
 import { pathOfRule } from '../../../labs/rules/index.ts';
+import { sampled } from '../../sampling.ts';
 import { AS_TERMINAL } from '../as-terminal.ts';
 
 const TIMEOUT_MS = 50_000;
@@ -45,23 +46,31 @@ describe('a lab in a terminal', () => {
     expect(await lab.code).toBe(0);
   }, 60_000);
 
-  it('opens the playground by its short name, with placeholders', async () => {
-    const lab = new TerminalLab('playground', '--placeholders');
-    await lab.type('', /Placeholders are on[^]*root@workstation/);
-    await lab.type('\u001dquit\n', /quit/);
-    expect(await lab.code).toBe(0);
-  }, 60_000);
+  sampled(it)(
+    'opens the playground by its short name, with placeholders',
+    async () => {
+      const lab = new TerminalLab('playground', '--placeholders');
+      await lab.type('', /Placeholders are on[^]*root@workstation/);
+      await lab.type('\u001dquit\n', /quit/);
+      expect(await lab.code).toBe(0);
+    },
+    60_000,
+  );
 
-  it('says when a playground’s rule is changed, and how to restore it', async () => {
-    const lab = new TerminalLab('playground/etcd-3');
-    const restore = `cp /usr/share/quorate/rules/quorum.ts ${pathOfRule('quorum')}`;
-    await lab.type('', /root@workstation/);
-    await lab.type("sed -i 's/+ 1/+ 2/' rules/quorum.ts\n", RegExp(`was changed[^]*${restore}`));
-    await lab.type("sed -i 's/+ 2/+ 3/' rules/quorum.ts\n", /switched back[^]*returned 4/);
-    await lab.type(`${restore}\n`, /The rule in quorum.ts is the original again/);
-    await lab.type('\u001dquit\n', /quit/);
-    expect(await lab.code).toBe(0);
-  }, 60_000);
+  sampled(it)(
+    'says when a playground’s rule is changed, and how to restore it',
+    async () => {
+      const lab = new TerminalLab('playground/etcd-3');
+      const restore = `cp /usr/share/quorate/rules/quorum.ts ${pathOfRule('quorum')}`;
+      await lab.type('', /root@workstation/);
+      await lab.type("sed -i 's/+ 1/+ 2/' rules/quorum.ts\n", RegExp(`was changed[^]*${restore}`));
+      await lab.type("sed -i 's/+ 2/+ 3/' rules/quorum.ts\n", /switched back[^]*returned 4/);
+      await lab.type(`${restore}\n`, /The rule in quorum.ts is the original again/);
+      await lab.type('\u001dquit\n', /quit/);
+      expect(await lab.code).toBe(0);
+    },
+    60_000,
+  );
 
   it('plays an incident, and prints a name that reproduces its cause', async () => {
     const lab = new TerminalLab('incident/node-not-ready/100000');

@@ -1,5 +1,6 @@
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { sampled } from '../../sampling.ts';
 
 function pipe(...lines: string[]): SpawnSyncReturns<string> {
   const args = ['labs/host/node/node.ts', 'playground/etcd-3'];
@@ -43,12 +44,15 @@ test('controls take their turn between the commands', () => {
   expect(status).toBe(0);
 });
 
-test.each([
+const endings: [lines: string[], code: number, message: RegExp][] = [
   [[], 0, /^$/],
   [['false || exit 3', 'echo $((6 * 7))'], 3, /^$/],
   [['true', 'echo "open'], 2, /ended in the middle of a command: echo "open/],
   [['etcdctl watch a', 'echo $((6 * 7))'], 124, /`etcdctl watch a` didn’t end within 10/],
-])('%j exits with %i', (lines, code, message) => {
+];
+
+// The last one waits for a timeout.
+test.each(sampled(endings, { ci: 3 }))('%j exits with %i', (lines, code, message) => {
   const { status, stderr, stdout } = pipe(...lines);
   expect(stderr).toMatch(message);
   expect(stdout).not.toContain('\n42\n');

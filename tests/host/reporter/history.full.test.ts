@@ -4,6 +4,7 @@ import { openSession } from '../../../labs/host/open-session.ts';
 import type { Recording } from '../../../labs/host/protocol/protocol.ts';
 import { playRecord } from '../../../labs/host/replay.ts';
 import { findLesson } from '../../../labs/lessons/index.ts';
+import { sampled } from '../../sampling.ts';
 import { LabHarness } from '../lab-harness.ts';
 import { ContainerProgram } from '../webcontainer/container-program.ts';
 import { historyOf, lookBack } from './history-of.ts';
@@ -101,7 +102,8 @@ describe.each([
     expectSameHistory(other);
   });
 
-  it('is the same in the WebContainer host', async () => {
+  const itInCiWithEtcd = prefix === 'etcd' ? it : sampled(it);
+  itInCiWithEtcd('is the same in the WebContainer host', async () => {
     const there = new ContainerProgram();
     await there.wait(({ type }) => type === 'hello');
     there.send({ type: 'open', lesson, seed: recording.seed, speed: 0 });

@@ -1,5 +1,6 @@
 /* A lab's clock follows the wall clock, but doesn't catch up after a gap. */
 import { beforeEach, describe, expect, it } from 'vitest';
+import { sampled } from '../../sampling.ts';
 import { LabHarness } from '../lab-harness.ts';
 
 const MINUTE_MS = 60_000;
@@ -41,7 +42,7 @@ describe('time in a lab', () => {
     expect(clock().isAsleep).toBe(false);
   });
 
-  it('pauses after ten minutes without input, and not before', () => {
+  sampled(it)('pauses after ten minutes without input, and not before', () => {
     harness.pass(9 * MINUTE_MS);
     expect(clock().isAsleep).toBe(false);
     harness.send({ type: 'resize', terminal: 'workstation', columns: 90, rows: 20 });

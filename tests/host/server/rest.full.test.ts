@@ -170,7 +170,7 @@ test('an hour with the tab open adds only a little to replay, and waking adds no
 });
 
 describe('the clock runs', () => {
-  test.each(sampled(waits, { ci: 3 }))('through $name', async (wait) => {
+  test.each(sampled(waits, { ci: 1, deep: 5 }))('through $name', async (wait) => {
     const lab = await open();
     lab.send({ type: 'fast-forward', isOn: true });
     for (const line of wait.lines) lab.type(line);
@@ -182,12 +182,15 @@ describe('the clock runs', () => {
     expect(lab.skipAhead()).toEqual([]);
   });
 
-  test.each(sampled(endless, { ci: 2 }))('up to its limit during $name', async ({ lines }) => {
-    const lab = await open();
-    for (const line of lines) lab.type(line);
-    expect(lab.leaveAlone()).toBeGreaterThan(590);
-    expect(lab.clock.sleepCause).toBe('real-time');
-  });
+  test.each(sampled(endless, { ci: 1, deep: 2 }))(
+    'up to its limit during $name',
+    async ({ lines }) => {
+      const lab = await open();
+      for (const line of lines) lab.type(line);
+      expect(lab.leaveAlone()).toBeGreaterThan(590);
+      expect(lab.clock.sleepCause).toBe('real-time');
+    },
+  );
 
   test('for an external client', async () => {
     const lab = await open();

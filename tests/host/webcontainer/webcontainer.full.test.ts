@@ -14,9 +14,9 @@ async function start({ echoesAlways = false } = {}): Promise<ContainerProgram> {
   return program;
 }
 
-/** Labs with the same profile run the same code, so CI replays the first of each. */
+/** CI replays a lab with only etcd, and one with Kubernetes and a virtual IP. */
 const replayed = sampled(lessons, {
-  ci: (lesson) => lessons.find(({ words }) => words.profile === lesson.words.profile) === lesson,
+  ci: ({ words }) => ['quorum', 'balancer-pair'].includes(words.id),
   deep: 3,
 });
 
@@ -33,23 +33,26 @@ describe("the WebContainer host's program", () => {
     });
   }
 
-  it('reports the route of a new command, but none for those that it takes over', async () => {
-    const session = await openSession({
-      lesson: lessons.find(({ words }) => words.id === 'names')!,
-    });
-    const line = { type: 'type', terminal: 'workstation' } as const;
-    session.input({ ...line, text: 'kubectl get nodes\r' });
-    session.runTo(session.nowUs + 1_000_000);
-    const there = await start();
-    there.send({ type: 'open', lesson: 'names', speed: 0 });
-    there.send({ type: 'replay', recording: { ...session.recording(0), skipUs: 0 } });
-    await there.wait(({ type }) => type === 'record');
-    there.send({ type: 'speed', speed: 1 });
-    there.send({ ...line, text: 'kubectl get pod missing\r' });
-    await there.wait(({ type }) => type === 'routes');
-    const reported = there.replies.filter(({ type }) => type === 'routes');
-    expect(reported).toMatchObject([{ routes: [{ isFailed: true }] }]);
-  });
+  sampled(it)(
+    'reports the route of a new command, but none for those that it takes over',
+    async () => {
+      const session = await openSession({
+        lesson: lessons.find(({ words }) => words.id === 'names')!,
+      });
+      const line = { type: 'type', terminal: 'workstation' } as const;
+      session.input({ ...line, text: 'kubectl get nodes\r' });
+      session.runTo(session.nowUs + 1_000_000);
+      const there = await start();
+      there.send({ type: 'open', lesson: 'names', speed: 0 });
+      there.send({ type: 'replay', recording: { ...session.recording(0), skipUs: 0 } });
+      await there.wait(({ type }) => type === 'record');
+      there.send({ type: 'speed', speed: 1 });
+      there.send({ ...line, text: 'kubectl get pod missing\r' });
+      await there.wait(({ type }) => type === 'routes');
+      const reported = there.replies.filter(({ type }) => type === 'routes');
+      expect(reported).toMatchObject([{ routes: [{ isFailed: true }] }]);
+    },
+  );
 
   it('sends hello first, in raw mode, and passes other output on as diagnostics', async () => {
     const there = await start();

@@ -3,6 +3,7 @@ import { build } from 'vite';
 import { describe, expect, it } from 'vitest';
 import { etcdLessons, lessons } from '../../../labs/lessons/index.ts';
 import { teamAlias } from '../../../scripts/build/team-alias.mjs';
+import { sampled } from '../../sampling.ts';
 
 /** The source files in a worker's first download. Vite builds it, since that expands the globs. */
 async function sourcesOf(worker: string): Promise<readonly string[]> {
@@ -38,7 +39,7 @@ const onDemand = [
 ];
 
 describe("a worker's first download", () => {
-  it.each(workers)(
+  it.each(sampled(workers, { ci: 2 }))(
     'for %s includes bash, but no on-demand code or other lessons',
     async (worker) => {
       const sources = await sourcesOf(worker);
