@@ -121,7 +121,7 @@ const experiments: readonly Experiment[] = [
   },
 ];
 
-test.each(sampled(experiments, { ci: ['lease', 'fit', 'restart'], name: ({ name }) => name }))(
+test.each(sampled(experiments, { ci: ['fit'], name: ({ name }) => name }))(
   'the change to $name does damage until the original is back',
   async ({ damage, measure, name, prepare, recoverySeconds = 0 }) => {
     const lab = await openHealthLab('stacked-3-2');

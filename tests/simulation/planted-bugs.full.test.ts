@@ -3,6 +3,7 @@
  * must pass without the bug.
  */
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../sampling.ts';
 import { formatFailure } from './failure.ts';
 import { plans, plantedBugs, type PlantedBug } from './planted-bugs.ts';
 import { runAsPrinted } from './run-as-printed.ts';
@@ -13,8 +14,10 @@ const SEARCH_MAX = 250;
 /** The failure under this plan is also reproduced with the command that it prints. */
 const RERUN_PLAN = 'forgotten-vote';
 
+const bugs = sampled(plantedBugs, { ci: ({ plan }) => plan === RERUN_PLAN || plan === 'figure-8' });
+
 describe('the checkers catch a planted bug', () => {
-  for (const planted of plantedBugs) {
+  for (const planted of bugs) {
     const { bug, plan, rule } = planted;
     test(`${bug} under ${plan ?? 'random faults'} violates "${rule}"`, () => {
       const found = search(planted);

@@ -4,7 +4,7 @@ import { formatFailure } from './failure.ts';
 import { simulate } from './simulation.ts';
 
 // Odd seeds have five members, even ones three: see simulation.ts.
-const seeds = sampled(4_000, { ci: 50, deep: 250 });
+const seeds = sampled(4_000, { ci: 10, deep: 250 });
 const SEEDS_PER_TEST = 10;
 const batches = Map.groupBy(seeds, (_, at) => Math.floor(at / SEEDS_PER_TEST)).values();
 

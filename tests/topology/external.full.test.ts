@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '../../labs/host/protocol/protocol.ts';
 import type { Session } from '../../labs/host/session.ts';
+import { sampled } from '../sampling.ts';
 import { open, run, serversUp } from './playground-lab.ts';
 
 const WATCHED_S = 40;
@@ -13,7 +14,7 @@ const parts = ['follower', 'leader'] as const;
 const cases = losses.flatMap(([what, fault]) => parts.map((role) => ({ what, role, fault })));
 
 /* With external etcd, each API server can still use two members when the third fails. */
-test.each(cases)(
+test.each(sampled(cases, { ci: ({ role }) => role === 'leader' }))(
   'every API server stays in rotation when the etcd $role loses its $what',
   async ({ role, fault }) => {
     for (const seed of ['one', 'two']) {

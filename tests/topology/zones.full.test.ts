@@ -1,29 +1,35 @@
 import { expect, test } from 'vitest';
 import { playRecord } from '../../labs/host/replay.ts';
 import type { Session } from '../../labs/host/session.ts';
+import { sampled } from '../sampling.ts';
 import { open, run, serversUp } from './playground-lab.ts';
 
 /* Every host in one availability zone loses power, then recovers. */
-test.each([
+const outages = [
   { lab: 'stacked-2-zones', zone: 'zone-a', survives: false, left: ['cp-3'] },
   { lab: 'stacked-2-zones', zone: 'zone-b', survives: true, left: ['cp-1', 'cp-2'] },
   { lab: 'stacked-3-zones', zone: 'zone-a', survives: true, left: ['cp-2', 'cp-3'] },
   { lab: 'stacked-3-zones', zone: 'zone-b', survives: true, left: ['cp-1', 'cp-3'] },
   { lab: 'stacked-3-zones', zone: 'zone-c', survives: true, left: ['cp-1', 'cp-2'] },
-])('$lab survives the loss of $zone: $survives', async ({ lab, zone, survives, left }) => {
-  const session = await open(lab);
-  session.input({ type: 'fault', fault: { kind: 'zone-off', zone } });
-  run(session, 20);
-  expect(nodesOn(session)).toEqual(left);
-  expect(hasLeader(session)).toBe(survives);
-  expect(serversUp(session)).toEqual(survives ? left : []);
+];
 
-  session.input({ type: 'fault', fault: { kind: 'zone-on', zone } });
-  run(session, 60);
-  expect(hasLeader(session)).toBe(true);
-  expect(serversUp(session)).toEqual(['cp-1', 'cp-2', 'cp-3']);
-  expect(session.cluster.kernel.panics).toEqual([]);
-});
+test.each(sampled(outages, { ci: ({ zone }) => zone === 'zone-a' }))(
+  '$lab survives the loss of $zone: $survives',
+  async ({ lab, zone, survives, left }) => {
+    const session = await open(lab);
+    session.input({ type: 'fault', fault: { kind: 'zone-off', zone } });
+    run(session, 20);
+    expect(nodesOn(session)).toEqual(left);
+    expect(hasLeader(session)).toBe(survives);
+    expect(serversUp(session)).toEqual(survives ? left : []);
+
+    session.input({ type: 'fault', fault: { kind: 'zone-on', zone } });
+    run(session, 60);
+    expect(hasLeader(session)).toBe(true);
+    expect(serversUp(session)).toEqual(['cp-1', 'cp-2', 'cp-3']);
+    expect(session.cluster.kernel.panics).toEqual([]);
+  },
+);
 
 test('a zone outage is recorded as one input, and replays exactly', async () => {
   const session = await open('stacked-3-zones');

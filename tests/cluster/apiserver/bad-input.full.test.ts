@@ -12,7 +12,7 @@ import { ApiLab } from './harness.ts';
 import { operations, selector, corruptedJson } from './malformed-input.ts';
 import { validObjects } from './valid-objects.ts';
 
-const INPUTS = sampled(20_000, { ci: 1_000, deep: 3_000 }).length;
+const INPUTS = sampled(20_000, { ci: 400, deep: 3_000 }).length;
 /** How many runs may leave their object behind. Many more would reach the lab's storage limit. */
 const LEFTOVER_RUNS = 1_000;
 const SETTLE_US = 200_000;

@@ -30,12 +30,10 @@ const demoRuns = [
   ),
 ];
 const CI_SEEDS: Readonly<Record<string, number>> = {
-  'front-page': 3,
+  'front-page': 1,
   'second-failure': 1,
   'controllers-off': 1,
   'unready-pod': 1,
-  'two-zones': 1,
-  'external-members': 1,
 };
 
 test.each(sampled(demoRuns, { ci: ({ at, name }) => at < (CI_SEEDS[name] ?? 0), deep: 80 }))(
@@ -63,7 +61,7 @@ test('the account agrees with real requests when a diverged member is cut off ag
 
 const labRuns = withSeeds(['stacked-3-2', 'external-3-3-2'], 100);
 
-test.each(sampled(labRuns, { ci: ({ at }) => at < 2, deep: 24 }))(
+test.each(sampled(labRuns, { ci: ({ at }) => at === 1, deep: 24 }))(
   'the playground $name agrees with real requests, seed $seed',
   async ({ name, seed }) => {
     const tally = new Tally();
@@ -83,7 +81,7 @@ test.each([
 });
 
 const isInCi = ({ isOnOffer, name }: RuleEdit): boolean =>
-  isOnOffer && ['backends', 'quorum', 'endpoints'].includes(name);
+  isOnOffer && ['quorum', 'endpoints'].includes(name);
 const editRuns = ruleEdits.map((edit, at) => ({ ...edit, seed: firstSeed + at }));
 
 test.each(sampled(editRuns, { ci: isInCi }))(

@@ -71,7 +71,7 @@ const HISTORIES = listHistories(new Random('')).length;
 
 const seeds = sampled(PLAIN_SEEDS + 2 * HISTORIES, {
   // With 29, a silent crash follows a decoy's rollout, and no working revision is left.
-  ci: (seed) => [1, 2, 29, PLAIN_SEEDS + 1, PLAIN_SEEDS + 2, PLAIN_SEEDS + 3].includes(seed),
+  ci: (seed) => [29, PLAIN_SEEDS + 1].includes(seed),
   deep: 28,
 });
 

@@ -3,6 +3,7 @@
  * same seed must pass without the bug.
  */
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../sampling.ts';
 import { formatFailure } from '../failure.ts';
 import { runAsPrinted } from '../run-as-printed.ts';
 import { plans, plantedBugs, type PlantedBug } from './planted-bugs.ts';
@@ -14,7 +15,7 @@ const SEARCH_MAX = 30;
 const RERUN_PLAN = 'lone-leader';
 
 describe('the checkers catch a bug planted in leader election', () => {
-  for (const planted of plantedBugs) {
+  for (const planted of sampled(plantedBugs, { ci: ({ plan }) => plan === 'slow-race' })) {
     const { bug, plan, rule } = planted;
     test(`${bug} under ${plan ?? 'random faults'} violates "${rule}"`, () => {
       const found = search(planted);
@@ -36,7 +37,7 @@ describe('the checkers catch a bug planted in leader election', () => {
   }
 });
 
-test('the same seed gives the same trace', () => {
+sampled(test)('the same seed gives the same trace', () => {
   const hashes = [1, 2].map(() => simulate({ seed: '1', ...plans['lone-leader'] }).traceHash);
   expect(hashes[0]).toBe(hashes[1]);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { sampled } from '../../sampling.ts';
 import { formatFailure } from '../failure.ts';
+import { plans } from './planted-bugs.ts';
 import { simulate, type Outcome } from './simulation.ts';
 
 /**
@@ -10,7 +11,7 @@ const MANY = 50;
 
 const outcomes: Outcome[] = [];
 
-test.each(sampled(180, { ci: 4, deep: MANY }))(
+test.each(sampled(180, { ci: 1, deep: MANY }))(
   'an HA cluster holds its invariants under faults, with the seed %i',
   (seed) => {
     const outcome = simulate({ seed: String(seed) });
@@ -19,7 +20,8 @@ test.each(sampled(180, { ci: 4, deep: MANY }))(
   },
 );
 
-test('the runs covered enough failovers, writes and errors', () => {
+// These are averages, so they need more than CI's one seed.
+test.each(sampled(['failovers, writes and errors']))('the runs covered enough %s', () => {
   const sum = (of: (outcome: Outcome) => number): number =>
     outcomes.reduce((all, outcome) => all + of(outcome), 0);
   const countOutcome = (how: string) =>
@@ -33,3 +35,12 @@ test('the runs covered enough failovers, writes and errors', () => {
   expect(countOutcome('refused')).toBeGreaterThan(outcomes.length);
   expect(countOutcome('unknown')).toBeGreaterThan(outcomes.length);
 });
+
+test.each(sampled(6, { deep: 1 }))(
+  'the cluster recovers by itself after up to 25 minutes without etcd, with the seed %i',
+  (seed) => {
+    const outcome = simulate({ seed: String(seed), ...plans['long-outage'] });
+    const report = formatFailure(outcome, { folder: 'kubernetes', plan: 'long-outage' });
+    expect(outcome.violation, report).toBeUndefined();
+  },
+);

@@ -7,7 +7,7 @@ import { simulate } from './simulation.ts';
 /** How many writes an idle cluster makes in the length of a run. */
 const QUIET_WRITES = 400;
 
-const seeds = sampled(500, { ci: 3, deep: 28 });
+const seeds = sampled(500, { ci: 1, deep: 28 });
 
 test.each(seeds)('workloads reach their desired state, with the seed %i', (seed) => {
   const outcome = simulate(String(seed));

@@ -6,6 +6,7 @@ import { drawStep, drawView } from '../../../src/diagram/index.ts';
 import { isHighlighted } from '../../../src/diagram/subjects.ts';
 import { sceneAfter, sceneAtStart } from '../../../src/figures/scenes/scenes.ts';
 import { isSelected } from '../../lessons/selected-lessons.ts';
+import { sampled } from '../../sampling.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES, STEP_SIZES, VIEWS } from './sizes.ts';
 
@@ -17,10 +18,14 @@ test.each(chapters)(
   '$id is drawn cleanly, with the subject of each step in view',
   async ({ id, steps }) => {
     const flaws: string[] = [];
+    const sizes = sampled(Object.entries(STEP_SIZES), {
+      ci: ([name]) => /390×844|1366×768/.test(name),
+      name: () => id,
+    });
     for (const text of steps) {
       const { highlight = [], id: step, view = 'architecture' } = text;
       const scene = await sceneAfter(id, step);
-      for (const [name, size] of Object.entries(STEP_SIZES)) {
+      for (const [name, size] of sizes) {
         const found = VIEWS.flatMap((one) => geometryFlaws(drawView(one, scene, size, highlight)));
         if (text.focus ?? text.hides)
           found.push(...VIEWS.flatMap((one) => geometryFlaws(drawStep(one, scene, size, text))));

@@ -8,6 +8,7 @@ import type { Box } from '../../../src/diagram/shapes/shapes.ts';
 import { leavesFocus } from '../../../src/diagram/step-drawing.ts';
 import { findPointed } from '../../../src/diagram/subjects.ts';
 import { sceneAfter } from '../../../src/figures/scenes/scenes.ts';
+import { sampled } from '../../sampling.ts';
 import { fakeScene } from './fake-scene.ts';
 import { geometryFlaws } from './geometry-flaws.ts';
 import { SIZES, STEP_SIZES } from './sizes.ts';
@@ -40,63 +41,68 @@ function isAlarming({ texts, tone }: Box): boolean {
   return tone === 'fault' || texts.some((text) => text.tone === 'fault');
 }
 
-describe.each([
+const topologies = [
   stackedTopology(1, 2),
   stackedTopology(3, 2),
   stackedTopology(5, 4),
   externalTopology(3, 3, 2),
   externalTopology(3, 1, 1),
   virtualTopology(2, 3),
-])('a focus on $name', (topology) => {
-  const healthy = fakeScene(topology, 'healthy', 2);
+];
 
-  test('has nothing overlapping, clipped or crossed', () => {
-    const flaws = (['healthy', 'stopped', 'partitioned', 'off'] as const).flatMap((health) => {
-      const scene = fakeScene(topology, health, 3);
-      return FOCUSES.flatMap((focus) =>
-        Object.entries(SIZES).flatMap(([name, size]) =>
-          geometryFlaws(drawStep('architecture', scene, size, { focus })).map(
-            (flaw) => `${focus.join('+')}, ${name}, ${health}: ${flaw}`,
+describe.each(sampled(topologies, { ci: (_, at) => at % 2 === 1 }))(
+  'a focus on $name',
+  (topology) => {
+    const healthy = fakeScene(topology, 'healthy', 2);
+
+    test('has nothing overlapping, clipped or crossed', () => {
+      const flaws = (['healthy', 'stopped', 'partitioned', 'off'] as const).flatMap((health) => {
+        const scene = fakeScene(topology, health, 3);
+        return FOCUSES.flatMap((focus) =>
+          Object.entries(SIZES).flatMap(([name, size]) =>
+            geometryFlaws(drawStep('architecture', scene, size, { focus })).map(
+              (flaw) => `${focus.join('+')}, ${name}, ${health}: ${flaw}`,
+            ),
           ),
-        ),
-      );
+        );
+      });
+      expect(flaws).toEqual([]);
     });
-    expect(flaws).toEqual([]);
-  });
 
-  test('never hides a cause, and moves nothing to show it', () => {
-    const hosts = healthy.machines.filter(({ role }) => role !== 'workstation');
-    const faults = [
-      ...healthy.cluster!.components.map(({ host, name }) => ({
-        host,
-        scene: withComponent(healthy, { host, name, status: 'stopped' }),
-      })),
-      ...hosts.map(({ name: host }) => ({
-        host,
-        scene: {
-          ...healthy,
-          machines: healthy.machines.map((one) => ({ ...one, isOn: one.name !== host })),
-        },
-      })),
-    ];
-    const places = (boxes: readonly Box[]): string => boxes.map(({ x, y }) => [x, y]).join();
-    for (const focus of FOCUSES) {
-      const before = boxesOf(healthy, focus);
-      expect(before.filter(isAlarming)).toEqual([]);
-      for (const { host, scene } of faults) {
-        const boxes = boxesOf(scene, focus);
-        expect(
-          boxes
-            .filter(isAlarming)
-            .map(({ label }) => label)
-            .join(),
-          focus.join(),
-        ).toContain(host);
-        expect(places(boxes)).toBe(places(before));
+    test('never hides a cause, and moves nothing to show it', () => {
+      const hosts = healthy.machines.filter(({ role }) => role !== 'workstation');
+      const faults = [
+        ...healthy.cluster!.components.map(({ host, name }) => ({
+          host,
+          scene: withComponent(healthy, { host, name, status: 'stopped' }),
+        })),
+        ...hosts.map(({ name: host }) => ({
+          host,
+          scene: {
+            ...healthy,
+            machines: healthy.machines.map((one) => ({ ...one, isOn: one.name !== host })),
+          },
+        })),
+      ];
+      const places = (boxes: readonly Box[]): string => boxes.map(({ x, y }) => [x, y]).join();
+      for (const focus of FOCUSES) {
+        const before = boxesOf(healthy, focus);
+        expect(before.filter(isAlarming)).toEqual([]);
+        for (const { host, scene } of faults) {
+          const boxes = boxesOf(scene, focus);
+          expect(
+            boxes
+              .filter(isAlarming)
+              .map(({ label }) => label)
+              .join(),
+            focus.join(),
+          ).toContain(host);
+          expect(places(boxes)).toBe(places(before));
+        }
       }
-    }
-  });
-});
+    });
+  },
+);
 
 test('every guided step of Essentials has a valid focus', () => {
   const guided = essentials.filter(({ id }) => id !== 'your-turn');

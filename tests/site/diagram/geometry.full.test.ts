@@ -5,6 +5,7 @@ import type { TopologySpec } from '../../../labs/topology/spec.ts';
 import { drawView } from '../../../src/diagram/index.ts';
 import type { Drawing } from '../../../src/diagram/shapes/shapes.ts';
 import { targetId } from '../../../src/diagram/target.ts';
+import { sampled } from '../../sampling.ts';
 import { geometryFlaws, touches } from './geometry-flaws.ts';
 import { fakeScene, type Health } from './fake-scene.ts';
 import { SIZES, VIEWS } from './sizes.ts';
@@ -18,6 +19,8 @@ const teams = Array.from({ length: 10 }, (_, workers) => [
   externalTopology(((workers + 3) % 7) + 1, 7 - (workers % 7), workers),
   virtualTopology(((workers + 2) % 7) + 1, workers),
 ]).flat();
+/** Every seventh has each kind of topology, at sizes from the smallest up. */
+const sampledTeams = sampled(teams, { ci: (_, at) => at % 7 === 0 });
 const CASES: readonly (readonly [Health, number])[] = [
   ['healthy', 0],
   ['healthy', 3],
@@ -51,7 +54,7 @@ function looseEnds({ boxes, lines }: Drawing): string[] {
   });
 }
 
-describe.each([...shipped, ...teams].map((one) => [one.name, one] as const))(
+describe.each([...shipped, ...sampledTeams].map((one) => [one.name, one] as const))(
   'the diagram of the %s topology',
   (_, topology) => {
     test('has nothing overlapping, clipped or crossed in any view and size', () => {
@@ -112,7 +115,7 @@ test.each([1, 2])('%i of the reader’s programs fit beside kubectl in every clu
         bindings: 1,
       }) as const,
   );
-  const flaws = [...shipped, ...teams].flatMap((topology) => {
+  const flaws = [...shipped, ...sampledTeams].flatMap((topology) => {
     const scene = fakeScene(topology, 'healthy', 3);
     return Object.entries(SIZES).flatMap(([name, size]) => {
       const cluster = { ...scene.cluster!, programs };

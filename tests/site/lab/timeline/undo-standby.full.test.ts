@@ -114,7 +114,7 @@ const undos: Record<string, () => Promise<unknown>> = {
 
 const cases = [
   ...sampled(200, { ci: 1, deep: 4 }).map((seed) => [quorum, seed] as const),
-  ...sampled(40, { ci: 1, deep: 1 }).map((seed) => [stacked, seed] as const),
+  ...sampled(40, { deep: 1 }).map((seed) => [stacked, seed] as const),
 ].map(([words, seed]) => ({ words, seed }));
 
 it.each(cases)(
