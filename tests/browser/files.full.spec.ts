@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
@@ -38,7 +37,7 @@ test('edits, drops and downloads files over ssh, and keeps them on reload', asyn
   await expect(lab.screen).toBeVisible();
 });
 
-sampled(test)('pastes with Ctrl+V at a prompt and into vi', async ({ page, context }) => {
+test('pastes with Ctrl+V at a prompt and into vi', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const paste = async (text: string): Promise<void> => {
     await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);

@@ -163,7 +163,7 @@ test('a phone’s sheet opens on the first frame', async ({ page }) => {
   await expect(drawing(page, 'start')).toContainText('cp-3');
 });
 
-sampled(test)(
+test(
   'a reopened lab shows its last screen until it has caught up',
   { tag: sampled(['@firefox']) },
   async ({ page }) => {

@@ -90,18 +90,15 @@ test.describe('before the scripts load', () => {
   );
 });
 
-sampled(test)(
-  'a Markdown lab keeps Next and typing until its file has been read',
-  async ({ page }) => {
-    const release = await openEarly(page, '/rehearse/restore-etcd/');
-    const lab = new LabPage(page);
-    await lab.turn('Next');
-    await page.keyboard.type('echo is$((6*7))\n');
-    release();
-    await expect(lab.screen).toContainText('is42', { timeout: 60_000 });
-    await expect(lab.foot).toContainText('2 of');
-  },
-);
+test('a Markdown lab keeps Next and typing until its file has been read', async ({ page }) => {
+  const release = await openEarly(page, '/rehearse/restore-etcd/');
+  const lab = new LabPage(page);
+  await lab.turn('Next');
+  await page.keyboard.type('echo is$((6*7))\n');
+  release();
+  await expect(lab.screen).toContainText('is42', { timeout: 60_000 });
+  await expect(lab.foot).toContainText('2 of');
+});
 
 sampled(test)(
   'an incident runs the command in its text, unless Ctrl-C cancels it',

@@ -7,7 +7,7 @@ import { LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
 import { expectZoomedInspector } from './zoom.ts';
 
-sampled(test)('the lab can be used without a mouse', async ({ page }) => {
+test('the lab can be used without a mouse', async ({ page }) => {
   // This test makes hundreds of key presses, and each is a round trip to the browser.
   test.slow();
   const lab = new LabPage(page);

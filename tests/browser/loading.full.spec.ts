@@ -99,7 +99,7 @@ test(
   },
 );
 
-sampled(test)('keys typed after clicking Run during boot aren’t lost', async ({ page }) => {
+test('keys typed after clicking Run during boot aren’t lost', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   const release = await hold(page, WORKER);

@@ -12,7 +12,7 @@ test.use({
   ],
 });
 
-sampled(test)(
+test(
   'makes no third-party requests and logs no errors while it animates',
   { tag: sampled(['@firefox']) },
   async ({ page, baseURL }) => {

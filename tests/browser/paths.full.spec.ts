@@ -3,7 +3,7 @@ import { sampled } from '../sampling.ts';
 import { expect, test } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
 
-sampled(test)('a learning path shows the reader’s progress', async ({ page }) => {
+test('a learning path shows the reader’s progress', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open('/kubelet/');
   await lab.solve();

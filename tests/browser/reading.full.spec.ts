@@ -149,7 +149,7 @@ sampled(test)(
   },
 );
 
-sampled(test)('the chapter text, the frame and the step card stay in sync', async ({ page }) => {
+test('the chapter text, the frame and the step card stay in sync', async ({ page }) => {
   // This page's closing sections are so short that one click on Next would reach both, and
   // the page would end before the last one had scrolled up.
   const gaps = '<style>#in-production, #quiz { margin-block: 100vh 4rem !important }</style>';

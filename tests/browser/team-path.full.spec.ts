@@ -9,7 +9,6 @@ import * as reader from '../../labs/host/node/reader.ts';
 import { encodeLabFile } from '../../labs/host/protocol/lab-file-link.ts';
 import { dist } from '../../scripts/build/built-site.mjs';
 import { fence, frontmatter } from '../markdown/lab-files.ts';
-import { sampled } from '../sampling.ts';
 import { findViolations } from './accessibility.ts';
 import { expect, test as base } from './fixtures.ts';
 import { LabPage } from './lab-page.ts';
@@ -115,7 +114,7 @@ test('a colleague follows a published path, and the lead sees it', async ({ home
   expect(await findViolations(page, '[data-lab-text]')).toEqual([]);
 });
 
-sampled(test)('a team’s incident is in the list and the on-call check', async ({ home, page }) => {
+test('a team’s incident is in the list and the on-call check', async ({ home, page }) => {
   await page.goto(`${home}incidents/`);
   const card = page.locator('[data-markdown-incident]');
   await card.getByRole('link', { name: 'The file is gone' }).click();

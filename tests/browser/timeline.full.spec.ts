@@ -70,7 +70,7 @@ test('rewinds to before a fault and returns, by keyboard', async ({ page }) => {
   await expect(lab.screen).toContainText(/\+ 2\)\)\s*42/);
 });
 
-sampled(test)('saving a new file during a rewind completes after the rewind', async ({ page }) => {
+test('saving a new file during a rewind completes after the rewind', async ({ page }) => {
   const lab = new LabPage(page);
   await lab.open();
   await lab.perform(lab.machine('etcd-2'), 'Stop etcd');

@@ -121,7 +121,7 @@ for (const when of sampled(['before', 'during'], { deep: 1 })) {
   });
 }
 
-sampled(test)('Run and Copy use the original command', async ({ context, page }) => {
+test('Run and Copy use the original command', async ({ context, page }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const readClipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
   const command = 'kubectl create deployment web --image=nginx --replicas=3';

@@ -64,23 +64,20 @@ sampled(test)(
   },
 );
 
-sampled(test)(
-  'a frozen ssh session says why, and can be disconnected by keyboard',
-  async ({ page }) => {
-    const lab = new LabPage(page);
-    await lab.open();
-    await lab.terminal('workstation').focus();
-    await lab.run('ssh etcd-1');
-    const terminals = lab.lab.getByRole('region', { name: 'Terminals' });
-    await expect(terminals).toContainText('etcd-1 (ssh from workstation)');
-    await lab.perform(lab.machine('etcd-1'), 'Power off');
-    await expect(terminals).toContainText('ssh is frozen: etcd-1 is powered off');
-    await lab.terminal('workstation').press('Escape');
-    await page.keyboard.press('Tab');
-    await expect(terminals.getByRole('button', { name: 'Disconnect' })).toBeFocused();
-    await page.keyboard.press('Enter');
-    await lab.expectLastLine(/Connection to etcd-1 closed\.\s+root@workstation:~#$/);
-    await expect(lab.terminal('workstation')).toBeFocused();
-    await expect(terminals).not.toContainText(/frozen|ssh from/);
-  },
-);
+test('a frozen ssh session says why, and can be disconnected by keyboard', async ({ page }) => {
+  const lab = new LabPage(page);
+  await lab.open();
+  await lab.terminal('workstation').focus();
+  await lab.run('ssh etcd-1');
+  const terminals = lab.lab.getByRole('region', { name: 'Terminals' });
+  await expect(terminals).toContainText('etcd-1 (ssh from workstation)');
+  await lab.perform(lab.machine('etcd-1'), 'Power off');
+  await expect(terminals).toContainText('ssh is frozen: etcd-1 is powered off');
+  await lab.terminal('workstation').press('Escape');
+  await page.keyboard.press('Tab');
+  await expect(terminals.getByRole('button', { name: 'Disconnect' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await lab.expectLastLine(/Connection to etcd-1 closed\.\s+root@workstation:~#$/);
+  await expect(lab.terminal('workstation')).toBeFocused();
+  await expect(terminals).not.toContainText(/frozen|ssh from/);
+});

@@ -179,34 +179,33 @@ async function checkPlaces(lab: LabPage): Promise<void> {
   await page.setViewportSize(size);
 }
 
-sampled(test)(
-  'a suspect is checked in a worker of its own, which ends with the answer',
-  async ({ page }) => {
-    const lab = new LabPage(page);
-    const answer = answerOf(page);
-    await lab.open('/playground/?topology=etcd-3');
-    for (const host of ['etcd-2', 'etcd-3']) await lab.shape(`power/${host}`).click();
-    await expect(lab.lab.locator('.q-narration')).toContainText(/fail/);
-    // The request is noted instead of sent, so the replay never ends by itself.
-    await page.evaluate(() => {
-      const { postMessage, terminate } = Worker.prototype;
-      Worker.prototype.postMessage = function (this: Worker, request: { type: string }) {
-        if (request.type !== 'experiment') return postMessage.call(this, request);
-        document.body.dataset['experiment'] = 'started';
-        this.terminate = () => {
-          document.body.dataset['experiment'] = 'ended';
-          terminate.call(this);
-        };
+test('a suspect is checked in a worker of its own, which ends with the answer', async ({
+  page,
+}) => {
+  const lab = new LabPage(page);
+  const answer = answerOf(page);
+  await lab.open('/playground/?topology=etcd-3');
+  for (const host of ['etcd-2', 'etcd-3']) await lab.shape(`power/${host}`).click();
+  await expect(lab.lab.locator('.q-narration')).toContainText(/fail/);
+  // The request is noted instead of sent, so the replay never ends by itself.
+  await page.evaluate(() => {
+    const { postMessage, terminate } = Worker.prototype;
+    Worker.prototype.postMessage = function (this: Worker, request: { type: string }) {
+      if (request.type !== 'experiment') return postMessage.call(this, request);
+      document.body.dataset['experiment'] = 'started';
+      this.terminate = () => {
+        document.body.dataset['experiment'] = 'ended';
+        terminate.call(this);
       };
-    });
-    await button(lab.lab, 'Why?').click();
-    await expect(answer.locator('.q-why-cause')).toHaveText([/^Suspect/, /^Suspect/]);
-    await expect(answer.locator('.q-why-proof')).toContainText('Replaying the lab');
-    await expect(page.locator('body')).toHaveAttribute('data-experiment', 'started');
-    await page.keyboard.press('Escape');
-    await expect(page.locator('body')).toHaveAttribute('data-experiment', 'ended');
-  },
-);
+    };
+  });
+  await button(lab.lab, 'Why?').click();
+  await expect(answer.locator('.q-why-cause')).toHaveText([/^Suspect/, /^Suspect/]);
+  await expect(answer.locator('.q-why-proof')).toContainText('Replaying the lab');
+  await expect(page.locator('body')).toHaveAttribute('data-experiment', 'started');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('body')).toHaveAttribute('data-experiment', 'ended');
+});
 
 sampled(test)(
   'a phone shows a tall diagram whole, above an answer that scrolls',

@@ -4,7 +4,7 @@ import { expect, test } from './fixtures.ts';
 import { chapter, LabPage } from './lab-page.ts';
 import { useTeamPage } from './team-pages/use-team-page.ts';
 
-sampled(test)('toggles full width by keyboard', async ({ page }) => {
+test('toggles full width by keyboard', async ({ page }) => {
   await useTeamPage(page, 'quorum');
   const lab = new LabPage(page);
   await lab.open();
