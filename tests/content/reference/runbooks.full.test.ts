@@ -170,7 +170,7 @@ const layouts: readonly Layout[] = ['stacked', 'external systemd', 'external sta
 
 // In CI, lost-members.full.test.ts restores etcd on both external layouts.
 // The tests of one layout share a cluster, and each leaves it healthy for the next.
-describe.each(sampled(layouts, { ci: ['stacked'], deep: 1 }))(
+describe.each(sampled(layouts, { ci: ['stacked'] }))(
   'the runbooks for the etcd layout "%s"',
   (layout) => {
     let cluster: RunbookCluster;
