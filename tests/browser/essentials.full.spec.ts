@@ -185,20 +185,17 @@ test('a reload in Your turn doesn’t offer to break something again', async ({ 
   await expect(page.locator('html')).toHaveAttribute('data-diagram-hidden');
 });
 
-sampled(test)(
-  'a phone shows all of the API server’s stages above the terminal',
-  async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.goto(`${CONTROL_PLANE}#the-api-server-handles-every-api-request`);
-    await page.locator('.q-frame-open').click();
-    const card = page.locator('.q-page-card');
-    await card.getByRole('button', { name: 'Run', exact: true }).click();
-    await expect(card).toContainText('Task 2 of 3', { timeout: 60_000 });
-    await expect(card).toContainText('201 Created');
-    await expect(card.locator('.q-api-stages')).toBeInViewport({ ratio: 1 });
-    await expect(new LabPage(page).terminalPanel).toBeInViewport({ ratio: 1 });
-  },
-);
+test('a phone shows all of the API server’s stages above the terminal', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${CONTROL_PLANE}#the-api-server-handles-every-api-request`);
+  await page.locator('.q-frame-open').click();
+  const card = page.locator('.q-page-card');
+  await card.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(card).toContainText('Task 2 of 3', { timeout: 60_000 });
+  await expect(card).toContainText('201 Created');
+  await expect(card.locator('.q-api-stages')).toBeInViewport({ ratio: 1 });
+  await expect(new LabPage(page).terminalPanel).toBeInViewport({ ratio: 1 });
+});
 
 test('the HA chapter switches to the cluster that each page needs', async ({ page }) => {
   // With `hasSpareLabs`, the next cluster would be running already: see look-ahead.full.spec.ts.

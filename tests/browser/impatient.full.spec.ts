@@ -140,33 +140,28 @@ test('Ctrl-C cancels a Run that waits for the lab’s code', async ({ page }) =>
   await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
 });
 
-sampled(test)(
-  'Ctrl-C cancels a Run that was clicked before the page’s last script',
-  async ({ page }) => {
-    await stallLabs(page);
-    const download = Promise.withResolvers<void>();
-    await page.route('**/last.js', async (route) => {
-      await download.promise;
-      await route.fulfill({ contentType: 'text/javascript', body: '' });
-    });
-    await page.route('**/incidents/kubectl-down/', async (route) => {
-      const response = await route.fetch();
-      const body = `${await response.text()}<script type="module" src="/last.js"></script>`;
-      await route.fulfill({ response, body });
-    });
-    await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
-    const run = page.getByRole('button', { name: /^Run curl/ });
-    await run.click();
-    await page.keyboard.press('Control+c');
-    download.resolve();
-    await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
-    await expect(page.locator('.q-input-note')).toHaveCount(0);
-    await run.click();
-    await expect(page.locator('.q-input-note')).toContainText(
-      'will be typed when the lab is ready',
-    );
-  },
-);
+test('Ctrl-C cancels a Run that was clicked before the page’s last script', async ({ page }) => {
+  await stallLabs(page);
+  const download = Promise.withResolvers<void>();
+  await page.route('**/last.js', async (route) => {
+    await download.promise;
+    await route.fulfill({ contentType: 'text/javascript', body: '' });
+  });
+  await page.route('**/incidents/kubectl-down/', async (route) => {
+    const response = await route.fetch();
+    const body = `${await response.text()}<script type="module" src="/last.js"></script>`;
+    await route.fulfill({ response, body });
+  });
+  await page.goto('/incidents/kubectl-down/', { waitUntil: 'commit' });
+  const run = page.getByRole('button', { name: /^Run curl/ });
+  await run.click();
+  await page.keyboard.press('Control+c');
+  download.resolve();
+  await expect(page.locator('q-run', { has: run })).toContainText('Not run: you pressed Ctrl-C');
+  await expect(page.locator('.q-input-note')).toHaveCount(0);
+  await run.click();
+  await expect(page.locator('.q-input-note')).toContainText('will be typed when the lab is ready');
+});
 
 sampled(test)('Ctrl-C cancels Run all while the lab starts', async ({ page }) => {
   await page.route('**/kubernetes-worker-*.js', () => undefined);

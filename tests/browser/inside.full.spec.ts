@@ -121,27 +121,24 @@ test('a view keeps the reader’s result, and offers the point that it undid', a
   await expect(lab.clock).toBeFocused();
 });
 
-sampled(test)(
-  'a phone stays in the present until the reader asks for the point',
-  async ({ page }) => {
-    const lab = new LabPage(page);
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.clock.install();
-    await page.goto('/essentials/high-availability/');
-    const step = page.locator('.q-page[data-shown]');
-    await step.getByRole('radio').first().check();
-    await page.getByRole('link', { name: 'Open the lab' }).click();
-    await lab.solve();
-    const readWhy = button(lab, 'Read why');
-    await expect(readWhy).toBeVisible({ timeout: 60_000 });
-    await page.clock.runFor(3_000);
-    await expect(lab.lab.locator('.q-look-back')).toHaveCount(0);
-    await readWhy.click();
-    await expect(step.locator('.q-point-note')).toContainText('has moved on');
-    await page.clock.runFor(6_000);
-    await expect(step.locator('.q-step-picture')).toContainText('Your cluster now');
-    await step.getByRole('button', { name: 'Show the key moment' }).click();
-    await expect(lab.lab.locator('.q-look-back')).toBeVisible();
-    await expect(step.locator('.q-step-picture')).toContainText('Your cluster earlier');
-  },
-);
+test('a phone stays in the present until the reader asks for the point', async ({ page }) => {
+  const lab = new LabPage(page);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.clock.install();
+  await page.goto('/essentials/high-availability/');
+  const step = page.locator('.q-page[data-shown]');
+  await step.getByRole('radio').first().check();
+  await page.getByRole('link', { name: 'Open the lab' }).click();
+  await lab.solve();
+  const readWhy = button(lab, 'Read why');
+  await expect(readWhy).toBeVisible({ timeout: 60_000 });
+  await page.clock.runFor(3_000);
+  await expect(lab.lab.locator('.q-look-back')).toHaveCount(0);
+  await readWhy.click();
+  await expect(step.locator('.q-point-note')).toContainText('has moved on');
+  await page.clock.runFor(6_000);
+  await expect(step.locator('.q-step-picture')).toContainText('Your cluster now');
+  await step.getByRole('button', { name: 'Show the key moment' }).click();
+  await expect(lab.lab.locator('.q-look-back')).toBeVisible();
+  await expect(step.locator('.q-step-picture')).toContainText('Your cluster earlier');
+});

@@ -349,7 +349,7 @@ sampled(test)(
   },
 );
 
-sampled(test)('a change of cluster stays in full screen, in both directions', async ({ page }) => {
+test('a change of cluster stays in full screen, in both directions', async ({ page }) => {
   const host = (name: string) => diagram(page).locator(`[data-target="host/${name}"]`);
   const title = caption(page).getByRole('heading').first();
   await page.goto('/essentials/high-availability/?present#api-servers-share-the-load');

@@ -149,7 +149,7 @@ test('a link and an embed run their edit, and leave the reader’s own alone', a
   await expect(editorOf(figure)).toContainText('mine');
 });
 
-sampled(test)('on a phone, a call leaves a one-line rule its width', async ({ page }) => {
+test('on a phone, a call leaves a one-line rule its width', async ({ page }) => {
   const source = 'export function quorum(n) { return n; }';
   const link = await writeRuleLink('/rules/', ID, source);
   await page.setViewportSize(SHORT_PHONES[0]!);
